@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import type { TopicPartition } from '../base/protocol/topicPartition';
 import type { CliContext } from '../features/common/command/context';
 import type { FormatOption } from '../features/common/command/output';
-import { chooseCatchUpTime, setReplicationMode, showReplication } from '../features/views/replication';
+import { chooseCatchUpTime, chooseLoad, setReplicationMode, showReplication } from '../features/views/replication';
 import { maxCatchUpTimeMs } from '../sim/model/catchUp';
 import { parseDuration } from '../sim/model/time';
 import { formatOption, invalidValue, partitionName } from './arguments';
@@ -37,6 +37,13 @@ export function addReplicationCommand(program: Command, context: CliContext): vo
     .description('let a broker that starts need this long to return to the ISRs, as in a busy cluster')
     .addHelpText('after', example('kafka-lab replication catch-up 45s'))
     .action((durationMs: number) => chooseCatchUpTime(context, durationMs));
+  replication
+    .command('load')
+    .argument('[topics...]', 'the topics to write to')
+    .description('write to each partition with acks=all while the clock moves, as in a busy cluster')
+    .option('--off', 'end the load of these topics, or of all')
+    .addHelpText('after', example('kafka-lab replication load orders'))
+    .action((topics: readonly string[], options: { readonly off?: true }) => chooseLoad(context, topics, options));
 }
 
 function parseCatchUpTime(text: string): number {

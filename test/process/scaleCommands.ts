@@ -78,6 +78,7 @@ const kraft: readonly Step[] = [
   'kafka-lab replication settled',
   'kafka-lab replication catch-up 45s',
   'kafka-lab replication catch-up 0s',
+  'kafka-lab replication load --off',
   'kafka-lab ledger',
   'kafka-lab ledger --format json',
   'kafka-lab ledger --summary',

@@ -11,6 +11,7 @@ import { isLinked, roundTripMs } from '../../sim/model/linkedNodes';
 import { emptyLog, type ReplicaLog } from '../../sim/model/log';
 import type { ClusterView } from '../../sim/model/turn';
 import { isReplicationStepwise, setStepwiseReplication } from '../../sim/operations/faults';
+import { beginLoad, endLoad } from '../../sim/operations/load';
 import { existingPartition } from '../../sim/operations/operation';
 import { epochRanges } from '../../sim/rules/lineage';
 import { type Canvas, terminalCanvas } from '../common/command/canvas';
@@ -57,6 +58,11 @@ export function setReplicationMode(context: CliContext, mode: 'stepwise' | 'sett
 /** `kafka-lab replication catch-up` */
 export function chooseCatchUpTime(context: CliContext, durationMs: number): void {
   context.open().change(causeOf(context), (turn) => setCatchUpTime(turn, durationMs));
+}
+
+/** `kafka-lab replication load` */
+export function chooseLoad(context: CliContext, topics: readonly string[], { off }: { readonly off?: true }): void {
+  context.open().change(causeOf(context), (turn) => (off ? endLoad : beginLoad)(turn, topics));
 }
 
 /** `kafka-lab clock step` */

@@ -89,6 +89,8 @@ export type DueCause = { readonly kind: 'due' } & (
   | ({ readonly rule: 'partitions-unreleased' } & WithGroup)
   /** A member sent no heartbeat within its session timeout. */
   | ({ readonly rule: 'members-silent'; readonly sessionTimeoutMs: number } & WithGroup)
+  /** The producer of `kafka-lab replication load` writes. */
+  | { readonly rule: 'load' }
   /** The time of a command with `--after` has come. */
   | { readonly rule: 'scheduled'; readonly words: readonly string[] }
   /** Not a timer: a command that only reads found expired timers. It opened an SQLite transaction to run them. */

@@ -14,10 +14,12 @@ interface FaultFields {
   readonly 'lose-ack': TopicPartition;
   /** Followers fetch one at a time, so that a learner can watch the replication. This fault has no fields. */
   readonly stepwise: unknown;
-  /** The time that a started broker needs to catch up. See `catchUpKinds`. */
+  /** The time that a started broker needs to catch up. See `busyKinds`. */
   readonly 'catch-up-time': { readonly durationMs: number };
-  /** This broker has started, and its time to catch up is not over. See `catchUpKinds`. */
+  /** This broker has started, and its time to catch up is not over. See `busyKinds`. */
   readonly 'catching-up': { readonly broker: number };
+  /** A producer writes to this topic while the clock moves. See `busyKinds`. */
+  readonly load: { readonly topic: string };
   /** This log directory of a broker gives errors. */
   readonly 'failed-dir': BrokerDir;
   /** The disk of this log directory has no free space. */
@@ -56,8 +58,8 @@ export type LinkGroup = 'controllers' | 'zookeeper' | 'clients';
 
 export type FaultKind = keyof FaultFields;
 
-/** These are stored like faults, but a healthy cluster has them too. So `view.faults()` leaves them out. */
-export const catchUpKinds: readonly FaultKind[] = ['catch-up-time', 'catching-up'];
+/** These are stored like faults, but a healthy, busy cluster has them too. So `view.faults()` leaves them out. */
+export const busyKinds: readonly FaultKind[] = ['catch-up-time', 'catching-up', 'load'];
 
 export type FaultOf<Kind extends FaultKind> = { readonly kind: Kind } & FaultFields[Kind];
 
@@ -118,6 +120,7 @@ const targetFormats: {
     read: (target) => ({ durationMs: Number(target) }),
   },
   'catching-up': brokerTargetFormat,
+  load: { write: ({ topic }) => topic, read: (topic) => ({ topic }) },
   'zookeeper-down': {
     write: ({ process }) => process,
     read: (target) => ({ process: target as FaultOf<'zookeeper-down'>['process'] }),

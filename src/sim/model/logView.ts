@@ -121,6 +121,8 @@ export interface LogView {
   faults(): readonly ActiveFault[];
   /** The time (ms) of `kafka-lab replication catch-up`. It is 0 in a new cluster. */
   catchUpTimeMs(): number;
+  /** The loads of `kafka-lab replication load`. Each `target` is a topic's name. */
+  loads(): readonly ActiveFault[];
   /** Partitions for which some replica has a stored log, sorted by topic key and partition. */
   partitionsHoldingRecords(): readonly Partition[];
   /** The first id of the next block of producer ids. */

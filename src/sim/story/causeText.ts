@@ -114,6 +114,7 @@ const reasons: Reasons = {
   'assignments-unreplicated': ({ group }) => ['the assignments of group {0} were not replicated in time', group],
   'group-loaded': ({ group }) => ['the new coordinator loaded group {0}', group],
   'partitions-unreleased': ({ group }) => ['a member of group {0} did not release its partitions in time', group],
+  load: () => ['the steady load wrote'],
   scheduled: ({ words }) => shellText(words),
   'time-passed': () => ['time passed'],
 };

@@ -102,6 +102,10 @@ const faultEventBuilders: {
     sinceMs === null
       ? undefined
       : nodeEvent('node', facts, broker, ['is catching up: it answers, but is not in sync yet'], 'catching up'),
+  load: ({ topic }, { sinceMs }) => {
+    const what = sinceMs === null ? 'its steady load ends' : 'gets a steady load with acks=all';
+    return { ...basicEvent('config', topic, [what], what), topic };
+  },
   cut: ({ node, other, isOutgoing }, { sinceMs }, facts) => {
     const peer = peerPhrase(other, facts);
     if (sinceMs === null) return nodeEvent('fault', facts, node, ['can reach {0} again', peer], 'link repaired');

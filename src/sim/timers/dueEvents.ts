@@ -20,6 +20,7 @@ import { causeBroker, causeConfig } from './eventCauses';
 import { faultEvents } from './faultEvents';
 import { firstFetches } from './firstFetches';
 import { controllerWaitEvents, startTimeouts } from './lifecycleEvents';
+import { loadEvent } from './load';
 import { logTaskEvents } from './logTasks';
 import { beginThrottledFetches, throttledFetch } from './throttledFetches';
 import { nextTickMs } from './ticks';
@@ -47,6 +48,7 @@ export function dueEvents(view: ClusterView, untilMs = Number.POSITIVE_INFINITY)
     ...firstFetches(view), // The first fetches of followers from a new leader.
     ...dirMoves(view),
     ...logTaskEvents(view, untilMs),
+    ...(view.loads().length > 0 ? [loadEvent(view)] : []), // The condition keeps most commands from loading the code.
     ...nextScheduledAction(view), // It comes last, like a command that is typed at that time.
   ];
   return events

@@ -47,6 +47,8 @@ const eventsByFault: FaultReaders<[ClusterView], Iterable<DueEvent>> = {
   // `nodeEvents` has the timer of a broker that is catching up.
   'catch-up-time': 'nothing',
   'catching-up': 'nothing',
+  // One timer writes all loads.
+  load: 'nothing',
   // A broker may lag if it gets no metadata updates, or if the cut separates it from another broker.
   cut: (fault, view) =>
     brokers(view)

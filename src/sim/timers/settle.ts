@@ -133,6 +133,7 @@ export class PendingBrokerWork {
       this.recoveredBrokers.add(broker);
     },
     'catch-up-time': 'nothing',
+    load: 'nothing',
     'catching-up': ({ broker }) => {
       this.recoveredBrokers.add(broker);
     },

@@ -12,6 +12,7 @@ const tickRules: ReadonlySet<DueCause['rule']> = new Set([
   'size-limit', // A broker applies retention.bytes.
   'compaction',
   'offset-retention',
+  'load',
 ]);
 
 /**

@@ -1,5 +1,5 @@
 import type { Partition } from '../../sim/model/cluster';
-import { type ActiveFault, catchUpKinds, type FaultKind } from '../../sim/model/faults';
+import { type ActiveFault, busyKinds, type FaultKind } from '../../sim/model/faults';
 import type { GroupMetadata } from '../../sim/model/groups';
 import type { ReplicaLog } from '../../sim/model/log';
 import type { LogView } from '../../sim/model/logView';
@@ -136,11 +136,15 @@ export class LogsView extends BatchReader implements LogView {
   }
 
   faults(): readonly ActiveFault[] {
-    return this.faultRows().filter(({ kind }) => !catchUpKinds.includes(kind));
+    return this.faultRows().filter(({ kind }) => !busyKinds.includes(kind));
   }
 
   catchUpTimeMs(): number {
     return Number(this.faultRows().find(({ kind }) => kind === 'catch-up-time')?.target ?? 0);
+  }
+
+  loads(): readonly ActiveFault[] {
+    return this.faultRows().filter(({ kind }) => kind === 'load');
   }
 
   private faultRows(): readonly ActiveFault[] {

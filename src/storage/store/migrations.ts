@@ -83,6 +83,8 @@ const migrations: Readonly<Record<number, Migration>> = {
   15: () => undefined,
   // Version 17 has the same tables. Earlier releases cannot read its time to catch up.
   16: () => undefined,
+  // Version 18 has the same tables. Earlier releases cannot read its steady load.
+  17: () => undefined,
 };
 
 /**

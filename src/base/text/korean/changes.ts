@@ -101,4 +101,9 @@ export const changeSentences = {
   'Ctrl-C ends it.': '끝내려면 Ctrl-C를 누르세요.',
   'Write a duration with its unit, at most 1h, such as 45s, 5m or 0s.':
     '45s, 5m, 0s처럼 단위를 붙여 1h 이하의 시간을 쓰세요.',
+  'Name a topic, or end the load with --off.': '토픽을 지정하거나 --off로 부하를 끝내세요.',
+  'Only Kafka itself writes to {0}.': '{0}에는 Kafka만 쓸 수 있습니다.',
+  'The load can write to at most {0} partitions.': '부하를 줄 수 있는 파티션은 최대 {0}개입니다.',
+  'The topic {0} has no load.': '토픽 {0}에는 부하가 없습니다.',
+  'A producer writes to {0} while the clock moves.': '시계가 가는 동안 프로듀서가 {0}에 레코드를 씁니다.',
 } as const;

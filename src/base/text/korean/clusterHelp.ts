@@ -230,4 +230,8 @@ export const clusterHelpSentences = {
     '클러스터가 조건에 맞는지 검사합니다. 모두 맞으면 종료 코드 0, 아니면 이유와 함께 1',
   "such as 'orders-0 leader 1', 'orders-0 isr at least 2', 'no record lost'":
     "검사할 조건(예: 'orders-0 leader 1', 'orders-0 isr at least 2', 'no record lost')",
+  'the topics to write to': '레코드를 쓸 토픽',
+  'write to each partition with acks=all while the clock moves, as in a busy cluster':
+    '트래픽이 많은 클러스터처럼, 시계가 가는 동안 각 파티션에 acks=all로 씁니다',
+  'end the load of these topics, or of all': '지정한 토픽의 부하를 끝냅니다. 지정하지 않으면 모두 끝냅니다',
 } as const;

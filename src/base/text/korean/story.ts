@@ -182,4 +182,7 @@ export const storySentences = {
   'catch up at once after a start': '시작 후 바로 따라잡음',
   'need {0} to catch up after a start': '시작 후 따라잡는 데 {0} 걸림',
   'is catching up: it answers, but is not in sync yet': '따라잡는 중: 응답은 하지만 아직 동기화되지 않음',
+  'its steady load ends': '지속 부하가 끝남',
+  'gets a steady load with acks=all': 'acks=all 지속 부하를 받음',
+  'the steady load wrote': '지속 부하가 레코드를 씀',
 } as const;

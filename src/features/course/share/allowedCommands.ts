@@ -28,7 +28,7 @@ const allowed: Readonly<Record<string, readonly string[] | 'without subcommands'
   fault: Object.keys(allowedFaults),
   clock: ['advance', 'step', 'manual', 'script', 'live'],
   migrate: ['next', 'rollback'],
-  replication: ['stepwise', 'settled', 'catch-up'],
+  replication: ['stepwise', 'settled', 'catch-up', 'load'],
   produce: 'without subcommands',
   settle: 'without subcommands',
 };

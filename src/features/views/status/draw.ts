@@ -129,6 +129,9 @@ export function headerTexts(
     ...impossibleTopics.map((topic) => paint.bad(translate(impossibleTopicText(topic)))),
     ...traps.map((trap) => paint.bad(translate(trapText(trap)))),
     ...catchUpTexts(overview).map((text) => translate(text)),
+    ...(overview.loadedTopics
+      ? [translate(['A producer writes to {0} while the clock moves.', overview.loadedTopics.join(', ')])]
+      : []),
     ...reassignmentTexts(overview.reassignments ?? []).map((text) => paint.warning(translate(text))),
     // A stale leader does not know yet that another broker was elected.
     ...staleLeaderTexts(overview.staleLeaders ?? []).map((text) => paint.bad(translate(text))),

@@ -63,6 +63,8 @@ export interface ClusterOverview extends PartitionCounts {
   readonly faults: readonly ActiveFault[];
   /** The time (ms) of `kafka-lab replication catch-up`. Missing if it is 0. */
   readonly catchUpMs?: number;
+  /** The topics of `kafka-lab replication load`. Missing if there are none. */
+  readonly loadedTopics?: readonly string[];
   /** Commands with `--after`, earliest first. Missing if there are none. */
   readonly scheduled?: readonly ScheduledOverview[];
   /** Brokers that still lead listed partitions although another leader was elected. Missing if there are none. */
@@ -123,6 +125,7 @@ export function clusterOverview(view: StoredCluster, scope: OverviewScope = {}):
   ];
   const zooKeeperFailure = zooKeeperFailureOf(view);
   const catchUpMs = view.catchUpTimeMs();
+  const loadedTopics = view.loads().map(({ target }) => target);
   const exitedIds = exitedNodeIds(view);
   const exitOf = (node: ClusterNode) => (exitedIds.has(node.id) ? { hasExited: true as const } : {});
   return {
@@ -148,6 +151,7 @@ export function clusterOverview(view: StoredCluster, scope: OverviewScope = {}):
     // Wrong addresses are stored as faults, but the overview has a separate field for them.
     faults: view.faults().filter(({ kind }) => kind !== 'wrong-address'),
     ...(catchUpMs > 0 && { catchUpMs }),
+    ...(loadedTopics.length > 0 && { loadedTopics }),
     ...(scheduled.length > 0 && { scheduled }),
     ...(badAddresses.length > 0 && { wrongAddresses: badAddresses }),
     ...(advice && { compose: translatedAdvice(advice, translate) }),

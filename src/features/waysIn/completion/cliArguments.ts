@@ -85,6 +85,7 @@ const argumentSources: Readonly<Record<string, Source>> = {
   'replication show': fromCluster(liveValues.topicPartitions),
   produce: fromCluster(liveValues.topics),
   tolerance: fromCluster(liveValues.topics),
+  'replication load': fromCluster(liveValues.topics),
   'replication catch-up': () => candidatesOf(['45s', '5m', '0s']),
   'clock advance': () => candidatesOf(['1s', '20s', '5m', '1h']),
   'snapshot restore': ({ snapshots }) => candidatesOf(snapshots()),
