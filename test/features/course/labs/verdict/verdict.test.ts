@@ -29,7 +29,7 @@ test('a step waits for the output that it explains', async () => {
   for (const command of [...firstHalf, 'ls']) expect(await shell.type(command), command).not.toMatch(/✗ |is done/);
   expect(oneLine(await shell.type(describePayments.replace('9092', '9093')))).toContain(
     '✗ That command has failed. localhost:9093 does not answer. Use a broker that runs, such as localhost:9092. ' +
-      'To go on, run: $ kafka-topics …',
+      'To go on, run: $ kafka-topics --bootstrap-server localhost:9092',
   );
   expect(await shell.type('ls')).not.toMatch(/✗ |is done/);
   expect(await shell.type(`kafka-topics --describe --bootstrap-server=localhost:9094`)).toContain('Step 2 is done.');
