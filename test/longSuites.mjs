@@ -84,8 +84,14 @@ const suites = {
   'real-labs': {
     description: 'four labs on real clusters',
     preparation: node('real/download.ts'),
-    argv: inOwnNetwork(vitest('test/real')),
+    argv: inOwnNetwork(vitest('test/real/labs')),
     needs: [['java'], ['mvn'], ['unshare'], ['ip']],
+  },
+  'real-guide': {
+    description: 'the commands of docs/guide/real-cluster.md on real clusters',
+    preparation: node('real/download.ts'),
+    argv: inOwnNetwork(vitest('test/real/guide')),
+    needs: [['java'], ['mvn'], ['unshare'], ['ip'], ['pgrep']],
   },
 };
 
@@ -99,7 +105,7 @@ const rounds = [
     ['fuzz', 'site', 'releases'],
     ['firefox', 'learner'],
   ],
-  [['install'], ['windows', 'nodes', 'real-labs']],
+  [['install'], ['windows', 'nodes', 'real-labs', 'real-guide']],
 ];
 
 const isInstalled = (program) => process.env.PATH.split(delimiter).some((folder) => existsSync(join(folder, program)));
