@@ -9,7 +9,9 @@ describe.each(['4.3-kraft', '2.8-zk'] as const)(
   { timeout: 1_800_000 },
   (profile) => {
     let cluster: OperatedCluster;
-    const reader = new Reader(profile, async (script) => (await cluster.shell(script)).output);
+    // A tool warns of each bootstrap server that does not answer at once.
+    const withoutWarnings = (output: string) => output.replaceAll(/^\[.*?\] WARN .*\n/gm, '');
+    const reader = new Reader(profile, async (script) => withoutWarnings((await cluster.shell(script)).output));
 
     beforeAll(async () => {
       cluster = new OperatedCluster(profile);

@@ -202,4 +202,5 @@ export const labSentences = {
   '{0} does not answer. Use a broker that runs, such as {1}.':
     '{0}에서 응답이 없습니다. {1}처럼 실행 중인 브로커를 사용하세요.',
   '{0} leaves out what the step asks for.': '{0} 옵션을 쓰면 이 단계에서 봐야 할 내용이 빠집니다.',
+  'Not reached: {0}': '달성하지 못함: {0}',
 } as const;

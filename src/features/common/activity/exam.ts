@@ -3,6 +3,7 @@ import { unlessFailed } from '../../../base/unlessFailed';
 import { StateFile } from '../../../storage/files/stateFile';
 import { runningDrillFile, sittingFile } from '../../../storage/locations/drillFolder';
 import type { Activity, HelpRow } from './activity';
+import { commandForAnswer } from './bareAnswer';
 
 const help: readonly HelpRow[] = [
   ['goal', ['show the task again']],
@@ -21,6 +22,7 @@ export function withExam(home: string, task: Activity): Activity {
     verbs: () => active().verbs(),
     wayOn: () => active().wayOn?.(),
     help: () => active().help(),
+    answerCommand: (line) => active().answerCommand?.(line),
   };
 }
 
@@ -40,5 +42,6 @@ function examActivity(home: string, task: Activity): Activity | undefined {
     verbs: () => ({ goal: 'exam', ...(!isInDrill && { answer: 'exam answer', next: 'exam next' }) }),
     wayOn: () => ['To end this task for good: kafka-lab exam next'],
     help: () => (isInDrill ? help.slice(0, 1) : help),
+    answerCommand: (line) => (isInDrill ? undefined : commandForAnswer('exam answer', line)),
   };
 }

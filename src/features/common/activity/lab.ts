@@ -3,6 +3,7 @@ import { currentHost, fileSystem } from '../../../host/host';
 import { join } from '../../../host/paths';
 import { type Progress, progressOfLab } from '../../../storage/files/labProgress';
 import type { Activity, HelpRow } from './activity';
+import { commandForAnswer } from './bareAnswer';
 
 const help: readonly HelpRow[] = [
   ['goal', ['show the step again']],
@@ -48,6 +49,7 @@ export function labActivity(home: string, id: string): Activity {
       undo: 'undo',
     }),
     help: () => help,
+    answerCommand: (line) => commandForAnswer('lab answer', line),
     canReset: true,
   };
 }

@@ -4,6 +4,7 @@ import { unlessFailed } from '../../../base/unlessFailed';
 import { StateFile } from '../../../storage/files/stateFile';
 import { practiceFile, practiceLabId } from '../../../storage/locations/practiceFolder';
 import type { Activity, HelpRow } from './activity';
+import { commandForAnswer } from './bareAnswer';
 
 /** The learner practises Kafka's tools, and our views would give answers away. A later command is closed too. */
 const openCommands: readonly string[] = [
@@ -47,9 +48,6 @@ const help: readonly HelpRow[] = [
   ['quit', ['leave the round']],
 ];
 
-/** No program has a name such as "2,3", "30 h", "Isr: 2", "broker 2" or "orders-1". */
-const bareAnswer = /^(?:(?:\w+: *|brokers? |partitions? )?\d[\d, ]*\p{L}*|[a-z]+-\d+)$/u;
-
 const closedView: Message = [
   'During practice, only the tools of Kafka show the cluster. Stuck? kafka-lab practice hint',
 ];
@@ -79,7 +77,7 @@ export function roundActivity(home: string): Activity {
       const round = stored();
       return round?.items[round.position]?.isDone === true;
     },
-    answerCommand: (line) => (bareAnswer.test(line) ? `kafka-lab practice answer ${line}` : undefined),
+    answerCommand: (line) => commandForAnswer('practice answer', line),
     redirect: withPracticeForLab,
     canReset: true,
     closedViews: { view: closedView, explain: closedView, picture: 'practice' },

@@ -6,6 +6,7 @@ import { userLanguage, userTranslator } from '../command/language';
 import { warnOfLoss } from '../command/lossWarning';
 import { keepsOldText } from '../command/oldText';
 import type { FormatOption } from '../command/output';
+import { forLearner } from '../command/promptWords';
 import { type Check, checkResultJson, checkResultText, evaluateCheck, parseCheck } from './check';
 
 /** @throws CliUsageError */
@@ -23,7 +24,9 @@ export async function assertChecks(
   texts: readonly string[],
   options: FormatOption,
 ): Promise<void> {
-  const translate = keepsOldText(context) ? userTranslator(context) : checkTranslatorFor(userLanguage(context));
+  const translate = keepsOldText(context)
+    ? userTranslator(context)
+    : forLearner(context, checkTranslatorFor(userLanguage(context)));
   const checks = parseChecks(texts);
   const verdicts = context.open().read((view) => checks.map((check) => evaluateCheck(view, check)));
   const failed = verdicts.filter(({ passed }) => !passed);

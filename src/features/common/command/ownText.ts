@@ -1,6 +1,7 @@
 import { fitLine } from '../../../base/text/fitLine';
 import type { Streams } from '../../../host/terminal/streams';
 import { terminalColumns } from './commandStreams';
+import { withShortWords } from './promptWords';
 import { usesWindowsShell } from './shownCommands';
 
 /** The rows for a line of kafka-lab's own text. A terminal would break a long line inside a word. */
@@ -10,6 +11,8 @@ export function ownRows(line: string, columns: number | undefined): readonly str
 
 /** Prints a line of kafka-lab's own text on standard error. */
 export function printOwnMessage(streams: Streams, line: string): void {
-  const columns = streams.isTerminal(2) ? terminalColumns(streams) : undefined;
-  for (const row of ownRows(line, columns)) streams.output.printMessage(row);
+  const rows = streams.isTerminal(2)
+    ? ownRows(withShortWords(line), terminalColumns(streams))
+    : ownRows(line, undefined);
+  for (const row of rows) streams.output.printMessage(row);
 }

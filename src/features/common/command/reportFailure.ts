@@ -6,10 +6,10 @@ import { currentCommand } from '../../../host/process/commandState';
 import { interruptedExitCode } from '../../../host/process/exitCodes';
 import { BrokenPipeError } from '../../../host/terminal/output';
 import { InputInterrupted, type Streams } from '../../../host/terminal/streams';
-import { withRecentFolders } from '../../../storage/locations/userFolder';
 import { failureText } from '../../../storage/sessions/failureText';
 import { openSessions } from '../../../storage/sessions/openSessions';
 import { withLabAdvice } from './labAdvice';
+import { withWayBack } from './noCluster';
 import { printOwnMessage } from './ownText';
 
 /** Prints the error that ended a command, and returns the exit code. */
@@ -20,9 +20,7 @@ export function reportFailure(error: unknown, streams: Streams, translate: Trans
   if (error instanceof InputInterrupted) return interruptedExitCode;
   if (error instanceof NoClusterError && isTerminal(2)) {
     const isNamed = currentCommand().environment.KAFKA_LAB_HOME;
-    const message = isNamed
-      ? error.phrase
-      : withRecentFolders(['There is no cluster here. Create one with: kafka-lab init'], true);
+    const message = isNamed ? error.phrase : withWayBack(['There is no cluster here. Create one with: kafka-lab init']);
     printOwnMessage(streams, translatorFor(language ?? 'en')(message));
     return 1;
   }

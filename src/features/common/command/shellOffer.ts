@@ -9,6 +9,9 @@ export function canOfferShell(): boolean {
   return currentHost().isInstalled && !currentCommand().environment.KAFKA_LAB_PROMPT;
 }
 
+/** Whether the command was typed at one of our prompts, which judge each line and know the short words. */
+export const isAtPrompt = (): boolean => !canOfferShell();
+
 /** The value of KAFKA_LAB_PROMPT at the prompt of `kafka-lab learn`. */
 export const coursePrompt = 'learn';
 

@@ -6,6 +6,7 @@ import { type CliContext, CliRefusal } from '../../common/command/context';
 import { isBesideGuide } from '../../common/command/guide';
 import { localized, userLanguage } from '../../common/command/language';
 import type { FormatOption } from '../../common/command/output';
+import { forLearner } from '../../common/command/promptWords';
 import { followChosenLanguage } from '../drills/commands/hint';
 import { DrillPrinter } from '../drills/commands/printer';
 import { printBriefing } from '../drills/commands/start';
@@ -108,7 +109,7 @@ export function answerQuestion(context: CliContext, number: string, { format }: 
     throw new CliRefusal(['Answer with a number from 1 to {0}', task.choices.length]);
   task.answer = Number(number);
   saveSitting(context.home, { ...sitting, isHandedIn: false });
-  const translate = translatorFor(sitting.language);
+  const translate = forLearner(context, translatorFor(sitting.language));
   if (format === 'json') printJson(context, sitting);
   else context.out(translate(['Your answer is {0}. You can change it until: kafka-lab exam next', task.answer]));
 }

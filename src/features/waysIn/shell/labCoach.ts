@@ -1,5 +1,6 @@
 import { phraseOf } from '../../../base/text/phrase';
 import { unlessFailed } from '../../../base/unlessFailed';
+import { notFoundExitCode } from '../../../host/process/exitCodes';
 import { stepRunsIn } from '../../../storage/files/stepRuns';
 import type { ByActivity } from '../../common/activity/activity';
 import { currentActivity } from '../../common/activity/current';
@@ -13,6 +14,7 @@ import { printRemark } from '../../course/labs/commands/remark';
 import { momentOf, type StepMoment } from '../../course/labs/verdict/stepMoment';
 import { LineJudge } from '../../course/labs/verdict/verdict';
 import type { PracticeCoach } from '../../course/practice/commands/coach';
+import { hintAtAnswer } from './bareAnswers';
 import { activeAttempt } from './promptSteps';
 import { StepPicture } from './stepPicture';
 
@@ -37,6 +39,7 @@ export class LabCoach {
   async afterLine(context: CliContext, line: string, exitCode: number): Promise<void> {
     // These commands leave a cluster that is not the learner's work.
     if (/^kafka-lab (?:learn|lab skip)\b/.test(line)) return;
+    if (exitCode === notFoundExitCode) hintAtAnswer(context, line);
     const judges: ByActivity<() => Promise<void>> = {
       lab: () => this.judgeStep(context, line, exitCode),
       round: () => this.judgeExercise(context),

@@ -3,6 +3,8 @@ import { type Activity, shortWords } from '../../common/activity/activity';
 import { currentActivity } from '../../common/activity/current';
 import type { CliContext } from '../../common/command/context';
 import { localized } from '../../common/command/language';
+import { withShortWords } from '../../common/command/promptWords';
+import { isAnswerWord } from './bareAnswers';
 
 /** A short word in the place of a command. It may be the name of a function that the line defines. */
 const shortWord = new RegExp(`(?<=^|(?:&&|\\|\\||;) *)(?:${shortWords.join('|')})(?=$|[ ;&|>])(?! *\\()`, 'g');
@@ -13,11 +15,12 @@ export function withLongCommands(context: CliContext, line: string): string {
   const commands = commandsOf(activity);
   const whole = commands.get(line) ?? activity.answerCommand?.(line);
   if (whole) return whole;
+  if (isAnswerWord(context, line)) return `${commands.get('answer')} ${line}`;
   if (line.search(shortWord) !== 0) return line;
   const refusal = (word: string) => {
     const others = shortWords.filter((each) => commands.has(each)).join(', ');
     const sentences = [['"{0}" does not apply here. These do: {1}', word, others] as const, activity.wayOn?.()];
-    const lines = sentences.flatMap((sentence) => (sentence ? localized(context, sentence) : []));
+    const lines = sentences.flatMap((sentence) => (sentence ? withShortWords(localized(context, sentence)) : []));
     // `false` also takes the word's arguments.
     return `${shellText(['printf', '%s\\n', ...lines])} && false`;
   };

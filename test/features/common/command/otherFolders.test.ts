@@ -69,3 +69,16 @@ describe('while a lab is active', () => {
     });
   });
 });
+
+test.runIf(process.platform === 'linux').each([
+  ['left-lab', 'kafka-lab lab start 1 && kafka-lab lab quit', 'Back to your labs: kafka-lab lab list'],
+  ['left-round', 'kafka-lab practice delete-topic && kafka-lab practice quit', 'Back to your practice: kafka-lab practice'],
+])('in the folder %s, a terminal gets no cd to that folder', (folder, work, wayBack) => {
+  const own = { XDG_DATA_HOME: pathOf(`${folder}-data`) };
+  const onTerminal = (where, line) =>
+    runIn(where, `script -qec '${line}' /dev/null < /dev/null`, own).stdout.replace(/\s+/g, ' ');
+  runIn(folder, work, own);
+  expect(onTerminal('empty', 'kafka-lab status')).toContain('Back to your last work: cd ');
+  for (const line of ['kafka-topics --bootstrap-server localhost:9092 --list', 'kafka-lab lab check'])
+    expect(onTerminal(folder, line)).toContain(wayBack);
+});

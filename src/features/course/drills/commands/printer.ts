@@ -5,6 +5,7 @@ import { loadPaint, type Paint } from '../../../../base/text/paint';
 import type { Phrase, Translator } from '../../../../base/text/phrase';
 import { tableLines } from '../../../../base/text/table';
 import type { CliContext } from '../../../common/command/context';
+import { forLearner } from '../../../common/command/promptWords';
 import { ShownCommands } from '../../../common/command/shownCommands';
 import { heightOf } from '../../labs/commands/pages';
 
@@ -28,7 +29,7 @@ export class DrillPrinter {
     readonly paint: Paint,
     readonly language: string,
   ) {
-    this.translate = translatorFor(language);
+    this.translate = forLearner(context, translatorFor(language));
     this.columns = Math.max(20, Math.min(maxColumns, context.columns || maxColumns));
   }
 

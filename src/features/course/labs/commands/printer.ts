@@ -11,6 +11,7 @@ import type { CliContext } from '../../../common/command/context';
 import { isBesideGuide } from '../../../common/command/guide';
 import { warnOfLoss } from '../../../common/command/lossWarning';
 import { keepsOldText } from '../../../common/command/oldText';
+import { forLearner } from '../../../common/command/promptWords';
 import { isAtCoursePrompt } from '../../../common/command/shellOffer';
 import { ShownCommands } from '../../../common/command/shownCommands';
 import { type AnswerResult, isGuess, isPrediction, isRightChoice } from '../attempt/answers';
@@ -63,7 +64,7 @@ export class LabPrinter {
     protected readonly paint: Paint,
     protected readonly attempt: LabAttempt,
   ) {
-    this.translate = checkTranslatorFor(attempt.progress.language);
+    this.translate = forLearner(context, checkTranslatorFor(attempt.progress.language));
     this.isBesideGuide = isBesideGuide(context);
     this.columns = Math.max(minColumns, Math.min(maxColumns, context.columns || maxColumns));
   }
@@ -221,7 +222,9 @@ export class LabPrinter {
 
   private printGoal({ markdown }: Goal, hasPassed: boolean): void {
     const mark = hasPassed ? this.paint.good('✓') : this.paint.bad('✗');
-    const lines = markdownLines(markdown, this.columns - '✓ '.length, this.paint);
+    // A goal is worded as a fact, so it would contradict the cross.
+    const text = hasPassed ? markdown : this.translate(['Not reached: {0}', markdown]);
+    const lines = markdownLines(text, this.columns - '✓ '.length, this.paint);
     this.print(...lines.map((line, at) => `${at === 0 ? mark : ' '} ${line}`));
   }
 
@@ -466,7 +469,7 @@ export class LabPrinter {
   }
 
   private markdownLines(markdown: string): readonly string[] {
-    return markdownLines(this.shown.inMarkdown(markdown), this.columns, this.paint);
+    return markdownLines(this.translate(this.shown.inMarkdown(markdown)), this.columns, this.paint);
   }
 
   protected commandLines(command: string): readonly string[] {

@@ -4,12 +4,12 @@ import { translatorFor } from '../../../../base/text/language';
 import { markdownLines } from '../../../../base/text/markdownLines';
 import { loadPaint, type Paint } from '../../../../base/text/paint';
 import { english, type Phrase, type Translator } from '../../../../base/text/phrase';
-import { currentHost } from '../../../../host/host';
-import { currentCommand } from '../../../../host/process/commandState';
 import { isPractising } from '../../../../storage/locations/practiceFolder';
 import type { CliContext } from '../../../common/command/context';
 import { userLanguage } from '../../../common/command/language';
 import type { FormatOption } from '../../../common/command/output';
+import { forLearner } from '../../../common/command/promptWords';
+import { isAtPrompt } from '../../../common/command/shellOffer';
 import { ShownCommands } from '../../../common/command/shownCommands';
 import { toolHint } from '../../labs/attempt/hiddenBlocks';
 import { dueQuestions, waitText } from '../../labs/commands/review';
@@ -19,9 +19,6 @@ import { practiceServer } from '../format/variation';
 import { exerciseOf, lastHint, type Round } from '../round/round';
 import type { Verdict } from '../verdict/verdict';
 import { hardPartOf } from './hardPart';
-
-/** Whether the command was typed at one of our prompts, which judge each line and know the short words. */
-export const isAtPrompt = (): boolean => !currentHost().isInstalled || !!currentCommand().environment.KAFKA_LAB_PROMPT;
 
 /** Prints a round. With `--format json`, only `printData` prints something. */
 export class RoundPrinter {
@@ -40,7 +37,7 @@ export class RoundPrinter {
     private readonly isJson: boolean,
   ) {
     this.columns = context.columns || 80;
-    this.translate = translatorFor(language);
+    this.translate = isJson ? translatorFor(language) : forLearner(context, translatorFor(language));
   }
 
   static async of(context: CliContext, round: Round, format?: FormatOption['format']): Promise<RoundPrinter> {
@@ -100,7 +97,8 @@ export class RoundPrinter {
     if (kind === 'open') return this.print(reason ? ['Not yet. {0}', reason] : ['The goal is not reached yet.']);
     if (kind === 'right' && verdict.repairedMiss) {
       const text = translate(['You have repaired a mistake, but it counts. {0}', verdict.repairedMiss]);
-      this.print(`${paint.bad('\u2717')} ${text}`);
+      // The tick of the reached goal follows.
+      this.print(`${this.isOnTerminal ? paint.warning('!') : paint.bad('\u2717')} ${text}`);
     }
     if (reason) {
       this.print(`${paint.bad('\u2717')} ${translate(reason)}`);

@@ -4,12 +4,13 @@ import type { OpenPrompt } from '../../../common/activity/promptGuide';
 import { announceCluster } from '../../../common/command/clusterSwitch';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import type { FormatOption } from '../../../common/command/output';
+import { isAtPrompt } from '../../../common/command/shellOffer';
 import { type ConsentOptions, requireConsent } from '../../labs/commands/consent';
 import { cardKeyOf, exercisesNamed } from '../format/catalog';
 import { readPractice } from '../round/practiceFile';
 import { Round } from '../round/round';
 import { itemsOfRound, type RoundChoices } from '../round/schedule';
-import { isAtPrompt, RoundPrinter } from './printer';
+import { RoundPrinter } from './printer';
 import { quit } from './verbs';
 
 export type StartOptions = FormatOption & ConsentOptions & Omit<RoundChoices, 'isHandPicked'>;

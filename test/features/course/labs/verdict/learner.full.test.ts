@@ -17,5 +17,5 @@ test.each([
 test('a trial does not wait for a producer whose bootstrap server the learner has killed', async () => {
   const shell = await TypedShell.open();
   await shell.typeAll('kafka-lab lab start 42', 'kafka-lab lab answer 1');
-  expect(await shell.type('kafka-lab broker kill 2')).toMatch(/needs broker kill 1\..*\$ kafka-lab undo/s);
+  expect(await shell.type('kafka-lab broker kill 2')).toMatch(/needs broker kill 1\..*\$ undo/s);
 });

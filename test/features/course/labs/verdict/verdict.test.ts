@@ -9,7 +9,7 @@ test('a command that loses the record gets the reason and undo, once, and costs 
     `kafka-leader-election ${server} --election-type unclean --topic refunds --partition 0`,
   );
   expect(oneLine(printed)).toMatch(
-    /✗ number of lost .* refunds is 1.*That blocks this step\. To go on, run: \$ kafka-lab undo/,
+    /✗ number of lost .* refunds is 1.*That blocks this step\. To go on, run: \$ undo/,
   );
   expect(await shell.type('kafka-lab clock advance 1s')).not.toContain('✗ ');
   expect(await shell.type('kafka-lab undo 2')).not.toContain('✗ ');
@@ -105,7 +105,7 @@ test('the next lab is none that the learner has finished', async () => {
 test('records without a key get their reason, and a failed write gets no drawing beside its verdict', async () => {
   const shell = await shellIn(3, 1);
   const write = `printf 'ann:1\\nbob\\n' | kafka-console-producer ${server} --topic orders`;
-  expect(oneLine(await shell.type(write))).toMatch(/: leader \d.*✗ .* without a key.*parse\.key=true.*kafka-lab undo/);
+  expect(oneLine(await shell.type(write))).toMatch(/: leader \d.*✗ .* without a key.*parse\.key=true.*\$ undo/);
   await shell.type('undo');
   const failure = await shell.type(`${write} --property parse.key=true --property key.separator=:`);
   expect(failure).toContain('✗ That command has failed.');

@@ -1,0 +1,83 @@
+import { describe, expect, test } from 'vitest';
+import { translatorFor } from '../../../../src/base/text/language';
+import { english, inPlainWords } from '../../../../src/base/text/phrase';
+import { eventAspect, eventMatchers } from '../../../../src/features/common/checks/eventAspects';
+import { oneLine, shellIn, TypedShell } from '../../course/labs/verdict/prompt';
+
+const server = '--bootstrap-server localhost:9092';
+
+async function inExercise(id: string): Promise<TypedShell> {
+  const shell = await TypedShell.open();
+  await shell.type(`kafka-lab practice ${id} --seed 1`);
+  return shell;
+}
+
+describe('the prompt names its short words', () => {
+  test.each(['en', 'ko'])('in a lab, but a pipe gets the commands (%s)', async (language) => {
+    const shell = await TypedShell.open();
+    const printed = (await shell.type(`kafka-lab lab start 36 --lang ${language}`)) + (await shell.type('check'));
+    expect(printed).toMatch(/(?:Stuck\? Type|막히면:) hint/);
+    expect(printed).not.toContain('kafka-lab lab');
+    expect(await shell.type('check | cat')).toContain('kafka-lab lab hint');
+  });
+
+  test('in a refusal of a round', async () => {
+    const shell = await inExercise('find-topic-name');
+    expect(oneLine(await shell.type('kafka-lab status'))).toMatch(/(?:To leave: quit|Stuck\? Type hint) $/);
+  });
+
+  test('in a drill, whose other commands have none', async () => {
+    const shell = await TypedShell.open();
+    expect(await shell.type('kafka-lab drill start 1 --seed 1')).toContain('kafka-lab drill finish');
+    expect(await shell.type('hint')).toContain('Still stuck? Type hint');
+  });
+});
+
+describe('a check of an event', () => {
+  test.each(['en', 'ko'])('has plain words for every event and result (%s)', (language) => {
+    const phrases = Object.keys(eventMatchers).flatMap((name) =>
+      ['', '2'].flatMap((subjectName) => [
+        eventAspect.label({ name, subjectName }, ''),
+        ...[0, 1].flatMap((count) =>
+          [true, false].map((hasPassed) => eventAspect.someOrNoneMessage({ name, subjectName }, count, hasPassed)),
+        ),
+      ]),
+    );
+    const quotesName = (text: string) => /"|event|이벤트/.test(text);
+    expect(phrases.map(english).every(quotesName)).toBe(true);
+    expect(phrases.map(inPlainWords).map(translatorFor(language)).filter(quotesName)).toEqual([]);
+  });
+
+  test('agrees with its mark, and a pipe keeps the released text', async () => {
+    const shell = await shellIn(36, 1);
+    expect(await shell.type("kafka-lab assert 'happened kill of 2'")).toContain('✗ node 2 has not been killed yet');
+    expect(oneLine(await shell.type('kafka-lab broker stop 2'))).toContain(
+      '✗ orders has been without a leader, which must not happen',
+    );
+    expect(await shell.type('check')).toMatch(/✗ Not reached: No partition of orders .*\n✓ All records are kept/);
+    const piped = await shell.type('check | cat');
+    expect(piped).toContain('✗ the event "outage" of orders has happened, but it should not have');
+    const passed = eventAspect.someOrNoneMessage({ name: 'outage', subjectName: '' }, 0, true);
+    expect(english(inPlainWords(passed))).toBe('no partition has been without a leader');
+  });
+});
+
+describe('a bare answer', () => {
+  test('answers the question of a lab, and another word gets the way to answer', async () => {
+    const shell = await shellIn(6, 1);
+    expect(await shell.type('maybe')).toMatch(/not found\nIf that is your answer, type: answer maybe\n$/);
+    expect(await shell.type('kafka-topcs --list')).not.toContain('answer');
+    expect(await shell.type('yes')).toContain('Answer with a number from 1 to');
+    expect(await shell.type('2')).toContain('Your guess');
+    expect(await shell.type('maybe')).not.toContain('answer');
+    expect(await shell.type('true')).toBe('');
+  });
+
+  test('may be the name of a topic, but a mistyped command is no miss', async () => {
+    const shell = await inExercise('find-topic-name');
+    expect(await shell.type('hnit')).toContain('If that is your answer');
+    const name = /^.*-.*$/m.exec(await shell.type(`kafka-topics ${server} --list`))[0];
+    expect(await shell.type(name)).toContain('✓ Right.');
+    expect(await shell.type('next')).toContain('You knew 1 of 1.');
+  });
+});
