@@ -1,6 +1,7 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { hasScript } from '../../../machine';
 import { Sandbox } from '../../../process/sandbox';
 
 const sandbox = new Sandbox();
@@ -70,9 +71,13 @@ describe('while a lab is active', () => {
   });
 });
 
-test.runIf(process.platform === 'linux').each([
+test.runIf(hasScript).each([
   ['left-lab', 'kafka-lab lab start 1 && kafka-lab lab quit', 'Back to your labs: kafka-lab lab list'],
-  ['left-round', 'kafka-lab practice delete-topic && kafka-lab practice quit', 'Back to your practice: kafka-lab practice'],
+  [
+    'left-round',
+    'kafka-lab practice delete-topic && kafka-lab practice quit',
+    'Back to your practice: kafka-lab practice',
+  ],
 ])('in the folder %s, a terminal gets no cd to that folder', (folder, work, wayBack) => {
   const own = { XDG_DATA_HOME: pathOf(`${folder}-data`) };
   const onTerminal = (where, line) =>

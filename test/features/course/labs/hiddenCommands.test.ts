@@ -120,8 +120,8 @@ describe('goals', () => {
   test('answer for their checks on a terminal. A hint and a pipe have the details', async () => {
     const { type, inPipe, firstScreen } = await shellWith(labWith(block('check', ...goals)));
     expect(firstScreen).toMatch(/One is down\. . All is kept\./);
-    expect(await type('check')).toMatch(/^✗ One is down\. ✓ All is kept\. The step is not done/);
-    expect(await type('hint')).toMatch(/^✗ One is down\. .*broker 3.*pay-0/);
+    expect(await type('check')).toMatch(/^✗ Not reached: One is down\. ✓ All is kept\. The step is not done/);
+    expect(await type('hint')).toMatch(/^✗ Not reached: One is down\. .*broker 3.*pay-0/);
     expect(inPipe('kafka-lab lab check')).toMatch(/^✗ .*broker 3.*\n✗ .*pay-0/);
     expect(await type('kafka-lab broker stop 3')).toContain('✓ One is down. ✓ All is kept. Step 1 is done.');
   });
