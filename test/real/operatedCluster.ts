@@ -132,7 +132,12 @@ done`);
     const [voters, id, address] = /^controller\.quorum\.voters=(\d+)@([^,\s]+)$/m.exec(firstFile) ?? [];
     if (voters === undefined) throw new Error('controller.quorum.voters must name one controller');
     const lines = [`node.id=${id}`, 'process.roles=controller', voters, `listeners=CONTROLLER://${address}`];
-    this.write(`server-${id}.properties`, [...lines, 'controller.listener.names=CONTROLLER', ''].join('\n'));
+    // With KRaft, only the controller reads this setting.
+    const rebalance = firstFile.match(/^auto\.leader\.rebalance\.enable=.*/gm) ?? [];
+    this.write(
+      `server-${id}.properties`,
+      [...lines, 'controller.listener.names=CONTROLLER', ...rebalance, ''].join('\n'),
+    );
     return `for id in ${id} ${brokerIds.join(' ')}; do
   { cat server-$id.properties; echo; echo "log.dirs=$PWD/data-$id"; } > format.properties
   kafka-storage format -t ${clusterId} -c format.properties

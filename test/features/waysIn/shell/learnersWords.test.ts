@@ -13,12 +13,12 @@ async function inExercise(id: string): Promise<TypedShell> {
 }
 
 describe('the prompt names its short words', () => {
-  test.each(['en', 'ko'])('in a lab, but a pipe gets the commands (%s)', async (language) => {
+  test.each(['en', 'ko'])('in a lab, but a file gets the commands (%s)', async (language) => {
     const shell = await TypedShell.open();
     const printed = (await shell.type(`kafka-lab lab start 36 --lang ${language}`)) + (await shell.type('check'));
     expect(printed).toMatch(/(?:Stuck\? Type|막히면:) hint/);
     expect(printed).not.toContain('kafka-lab lab');
-    expect(await shell.type('check | cat')).toContain('kafka-lab lab hint');
+    expect(await shell.type('check > out; cat out')).toContain('kafka-lab lab hint');
   });
 
   test('in a refusal of a round', async () => {
@@ -28,7 +28,7 @@ describe('the prompt names its short words', () => {
 
   test('in a drill, whose other commands have none', async () => {
     const shell = await TypedShell.open();
-    expect(await shell.type('kafka-lab drill start 1 --seed 1')).toContain('kafka-lab drill finish');
+    expect(await shell.type('kafka-lab drill start 1 --seed 1')).toContain('kafka-lab drill causes');
     expect(await shell.type('hint')).toContain('Still stuck? Type hint');
   });
 });
@@ -48,14 +48,14 @@ describe('a check of an event', () => {
     expect(phrases.map(inPlainWords).map(translatorFor(language)).filter(quotesName)).toEqual([]);
   });
 
-  test('agrees with its mark, and a pipe keeps the released text', async () => {
+  test('agrees with its mark, and a file keeps the released text', async () => {
     const shell = await shellIn(36, 1);
     expect(await shell.type("kafka-lab assert 'happened kill of 2'")).toContain('✗ node 2 has not been killed yet');
     expect(oneLine(await shell.type('kafka-lab broker stop 2'))).toContain(
       '✗ orders has been without a leader, which must not happen',
     );
-    expect(await shell.type('check')).toMatch(/✗ Not reached: No partition of orders .*\n✓ All records are kept/);
-    const piped = await shell.type('check | cat');
+    expect(await shell.type('check')).toMatch(/✗ Not reached: No partition .*\n✓ All records are kept/);
+    const piped = await shell.type('check > out; cat out');
     expect(piped).toContain('✗ the event "outage" of orders has happened, but it should not have');
     const passed = eventAspect.someOrNoneMessage({ name: 'outage', subjectName: '' }, 0, true);
     expect(english(inPlainWords(passed))).toBe('no partition has been without a leader');
