@@ -1,7 +1,8 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { translatorFor } from '../../../../src/base/text/language';
 import { english, inPlainWords } from '../../../../src/base/text/phrase';
 import { eventAspect, eventMatchers } from '../../../../src/features/common/checks/eventAspects';
+import { Sandbox } from '../../../process/sandbox';
 import { oneLine, shellIn, TypedShell } from '../../course/labs/verdict/prompt';
 
 const server = '--bootstrap-server localhost:9092';
@@ -13,12 +14,11 @@ async function inExercise(id: string): Promise<TypedShell> {
 }
 
 describe('the prompt names its short words', () => {
-  test.each(['en', 'ko'])('in a lab, but a file gets the commands (%s)', async (language) => {
+  test.each(['en', 'ko'])('in a lab (%s)', async (language) => {
     const shell = await TypedShell.open();
     const printed = (await shell.type(`kafka-lab lab start 36 --lang ${language}`)) + (await shell.type('check'));
     expect(printed).toMatch(/(?:Stuck\? Type|막히면:) hint/);
     expect(printed).not.toContain('kafka-lab lab');
-    expect(await shell.type('check > out; cat out')).toContain('kafka-lab lab hint');
   });
 
   test('in a refusal of a round', async () => {
@@ -48,18 +48,25 @@ describe('a check of an event', () => {
     expect(phrases.map(inPlainWords).map(translatorFor(language)).filter(quotesName)).toEqual([]);
   });
 
-  test('agrees with its mark, and a file keeps the released text', async () => {
+  test('agrees with its mark', async () => {
     const shell = await shellIn(36, 1);
     expect(await shell.type("kafka-lab assert 'happened kill of 2'")).toContain('✗ node 2 has not been killed yet');
     expect(oneLine(await shell.type('kafka-lab broker stop 2'))).toContain(
       '✗ orders has been without a leader, which must not happen',
     );
     expect(await shell.type('check')).toMatch(/✗ Not reached: No partition .*\n✓ All records are kept/);
-    const piped = await shell.type('check > out; cat out');
-    expect(piped).toContain('✗ the event "outage" of orders has happened, but it should not have');
     const passed = eventAspect.someOrNoneMessage({ name: 'outage', subjectName: '' }, 0, true);
     expect(english(inPlainWords(passed))).toBe('no partition has been without a leader');
   });
+});
+
+test('a pipe at the prompt keeps the released text', () => {
+  const sandbox = new Sandbox();
+  onTestFinished(() => sandbox.remove());
+  sandbox.run('kafka-lab lab start 36');
+  const { stdout } = sandbox.run('kafka-lab lab check', { KAFKA_LAB_PROMPT: '1' });
+  expect(stdout).toContain('✓ the event "outage" of orders has not happened yet');
+  expect(stdout).toContain('Stuck? kafka-lab lab hint');
 });
 
 describe('a bare answer', () => {
