@@ -595,11 +595,10 @@ test("only replaceUserFile replaces a user's file", () => {
   const below = (folder: string, names: string) => names.split(' ').map((name) => `${folder}/${name}.ts`);
   const inOwnFolders = [
     'features/course/learn/learnerHome.ts',
-    'features/course/practice/round/skippedOffers.ts',
     'storage/files/stateFile.ts',
     ...below('features/advice', 'explain/diagnosis/trials rehearse/reassign'),
     ...below('features/common', 'commandsOnPath/programEnvironment'),
-    ...below('features/course', 'exams/sitting practice/round/practiceFile'),
+    ...below('features/course', 'exams/sitting practice/round/practiceFile practice/round/skippedOffers'),
     ...below('features/course/drills', 'playing/runningDrill scoring/replay scoring/results'),
     ...below('features/course/labs', 'attempt/labFolder commands/handIn real/kafkaHome running/sandbox'),
     ...below('features/operations', 'docker/copy servers/markedDirs'),

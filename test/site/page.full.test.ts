@@ -87,10 +87,10 @@ describe.skipIf(!browserPath)('the page', () => {
     const visitor = new Visitor(await browser.open());
     const { guide, terminal, page } = visitor;
     const ids = courseLabs(projectFolder, 'en').flatMap(({ isCore, front }) => (isCore ? [front.id] : []));
-    await terminal.run('kafka-lab lab start 1');
-    await terminal.run('until kafka-lab lab skip | grep -q Score; do :; done');
-    const copy = 'cp -r a-topic $id; sed -i "s/a-topic/$id/" $id/progress.json';
-    await terminal.run(`(cd .kafka-lab/labs; for id in ${ids.slice(1).join(' ')}; do ${copy}; done)`);
+    const head = { version: 1, id: '%s', title: '', profile: '4.3-kraft', variant: 0, language: 'en', maxPoints: 1 };
+    const skipped = JSON.stringify({ ...head, startedMs: 1, finishedMs: 1, step: 1, steps: {} });
+    const store = `mkdir -p .kafka-lab/labs/$id; printf '${skipped}' $id > .kafka-lab/labs/$id/progress.json`;
+    expect(await terminal.run(`for id in ${ids.join(' ')}; do ${store}; done; ls .kafka-lab/labs`)).toContain(ids[0]);
     await visitor.press('Labs');
     await visitor.waitForText(guide, /the end of the core path[\s\S]*A real cluster has no kafka-lab/);
     await guide.locator('summary', { hasText: 'Read the page for real clusters' }).click();
