@@ -32,8 +32,10 @@ function namedBlocks(): Record<string, string> {
 }
 
 const servers = 'localhost:9092,localhost:9093,localhost:9094';
+const bootstrap = `--bootstrap-server ${servers}`;
 const create = (topic: string, replicas: string, minimum: number) =>
-  `kafka-topics.sh --bootstrap-server ${servers} --create --topic ${topic} --replica-assignment ${replicas} --config min.insync.replicas=${minimum}`;
+  `kafka-topics.sh ${bootstrap} --create --topic ${topic} --replica-assignment ${replicas} ` +
+  `--config min.insync.replicas=${minimum}`;
 
 /** The reader's terminal. Its folder has server-ID.properties and logs/broker-ID/server.log. */
 export class Reader {
@@ -67,7 +69,7 @@ export class Reader {
     const output = await this.tryToStop(1);
     expect(output.match(/Topic: risky/g)).toHaveLength(1);
     expect(output).not.toMatch(/^gone$/m);
-    const deletion = `kafka-topics.sh --bootstrap-server ${servers} --delete --topic risky`;
+    const deletion = `kafka-topics.sh ${bootstrap} --delete --topic risky`;
     await this.type(deletion, 'until empty risks; do sleep 1; done');
   }
 
@@ -84,7 +86,7 @@ export class Reader {
     const waited = await this.typeAt(id, start!, awaitIsr!);
     expect(waited).toMatch(/\nnone\n$/);
     expect(await this.typeAt(id, readLog!)).toMatch(/started/);
-    const describe = `kafka-configs.sh --bootstrap-server ${servers} --broker ${id} --describe --all`;
+    const describe = `kafka-configs.sh ${bootstrap} --broker ${id} --describe --all`;
     expect(await this.type(describe)).toContain(' replica.lag.time.max.ms=20000 ');
     return waited;
   }
@@ -104,7 +106,7 @@ export class Reader {
   /** Leaves the topic without a leader. Broker 3 runs and has the record "one". Only broker 2 also has "two". */
   private async causeOutage(topic: string): Promise<void> {
     const write = (value: string) =>
-      `echo ${value} | kafka-console-producer.sh --bootstrap-server ${servers} --topic ${topic} --request-required-acks -1`;
+      `echo ${value} | kafka-console-producer.sh ${bootstrap} --topic ${topic} --request-required-acks -1`;
     const stopAnyway = (id: number) => this.typeAt(id, this.blocks.findProcess!, 'kill "$PID" && gone');
     await this.type(create(topic, '2:3', 1), write('one'));
     await stopAnyway(3);
@@ -118,7 +120,7 @@ export class Reader {
 
   private read(topic: string): Promise<string> {
     const options = `--topic ${topic} --partition 0 --offset earliest --timeout-ms 15000`;
-    return this.type(`kafka-console-consumer.sh --bootstrap-server ${servers} ${options} 2> /dev/null`);
+    return this.type(`kafka-console-consumer.sh ${bootstrap} ${options} 2> /dev/null`);
   }
 
   async endOutageSafely(): Promise<void> {
@@ -137,8 +139,9 @@ export class Reader {
 }
 
 /** This producer does not retry, so its output shows each write that a change of leader has hit. */
-export const producerCommand = `kafka-verifiable-producer.sh --bootstrap-server ${servers} --topic orders --acks -1`;
-export const consumerCommand = `kafka-console-consumer.sh --bootstrap-server ${servers} --topic orders --from-beginning --timeout-ms 30000 2> /dev/null`;
+export const producerCommand = `kafka-verifiable-producer.sh ${bootstrap} --topic orders --acks -1`;
+const wholeTopic = '--topic orders --from-beginning --timeout-ms 30000';
+export const consumerCommand = `kafka-console-consumer.sh ${bootstrap} ${wholeTopic} 2> /dev/null`;
 
 /** Compares the output of the producer with that of the consumer. */
 export function countRecords(written: string, read: string) {

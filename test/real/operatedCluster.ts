@@ -54,9 +54,9 @@ export function brokerFile(profile: ProfileId, id: number): string {
 }
 
 /**
- * A real cluster that a script operates with Kafka's commands, with or without `.sh`. Its folder has server-ID.properties
- * and logs/broker-ID/server.log. It also has ZooKeeper, or the one controller that the brokers' files name. The data is
- * always in the folder, whatever `log.dirs` says. It needs a network namespace of its own.
+ * A real cluster that a script operates with Kafka's commands, with or without `.sh`. Its folder has
+ * server-ID.properties and logs/broker-ID/server.log. It also has ZooKeeper, or the one controller that the brokers'
+ * files name. The data is always in the folder, whatever `log.dirs` says. It needs a network namespace of its own.
  */
 export class OperatedCluster {
   readonly folder = realpathSync(mkdtempSync(join(tmpdir(), 'kafka-lab-operated-')));
@@ -99,7 +99,7 @@ done`);
     const PATH = join(this.folder, 'bin') + delimiter + process.env.PATH;
     // The script goes through a variable, so that `pgrep -f` does not find its text in the arguments of bash.
     const env = { ...process.env, PATH, CLUSTER: this.folder, SCRIPT: `exec 2>&1\n${guardedKill}\n${script}` };
-    const child = spawn('bash', ['-c', 'eval "$SCRIPT"'], {
+    const child = spawn('bash', ['--norc', '-c', 'eval "$SCRIPT"'], {
       cwd: this.folder,
       env,
       stdio: ['ignore', 'pipe', 'ignore'],

@@ -1,10 +1,9 @@
 import type { Message, Phrase } from '../../../base/text/phrase';
-import type { EventFilter, EventName } from './eventAspects';
 
 type SubjectKind = 'partition' | 'topic' | 'broker' | 'node' | 'cluster';
 
 /** What an event has happened to, and the words that follow "has". */
-const wordings: Readonly<Record<EventName, readonly [SubjectKind, Message]>> = {
+const wordings = {
   'unclean election': ['partition', ['had an unclean election']],
   'clean election': ['partition', ['had a clean election']],
   election: ['partition', ['had a change of leader']],
@@ -27,9 +26,15 @@ const wordings: Readonly<Record<EventName, readonly [SubjectKind, Message]>> = {
   'unthrottled copy': ['partition', ['been copied without a throttle']],
   'isr below minimum': ['partition', ['had fewer in-sync replicas than min.insync.replicas']],
   kill: ['node', ['been killed']],
-};
+} as const satisfies Readonly<Record<string, readonly [SubjectKind, Message]>>;
 
-function subjectOf({ name, subjectName }: EventFilter): Phrase {
+/** An event without a row above does not compile. */
+interface WordedEvent {
+  readonly name: keyof typeof wordings;
+  readonly subjectName: string;
+}
+
+function subjectOf({ name, subjectName }: WordedEvent): Phrase {
   const [kind] = wordings[name];
   if (kind === 'cluster') return ['the cluster'];
   if (subjectName === '') return [`a ${kind}`];
@@ -37,12 +42,12 @@ function subjectOf({ name, subjectName }: EventFilter): Phrase {
 }
 
 /** Such as "number of times that orders-0 has had a change of leader". */
-export function plainEventLabel(filter: EventFilter): Phrase {
+export function plainEventLabel(filter: WordedEvent): Phrase {
   return ['number of times that {0} has {1}', subjectOf(filter), wordings[filter.name][1]];
 }
 
 /** Such as "payments has been without a leader, which must not happen". */
-export function plainEventMessage(filter: EventFilter, hasHappened: boolean, hasPassed: boolean): Phrase {
+export function plainEventMessage(filter: WordedEvent, hasHappened: boolean, hasPassed: boolean): Phrase {
   const [kind, what] = wordings[filter.name];
   const subject = subjectOf(filter);
   if (hasHappened) return [hasPassed ? '{0} has {1}' : '{0} has {1}, which must not happen', subject, what];
