@@ -1,10 +1,12 @@
-import { describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { simpleCommandsOf } from '../../../../src/base/text/typedWords';
+import { DrillCatalog, inLanguage } from '../../../../src/features/course/drills/format/catalog';
+import { firstDrill } from '../../../../src/features/course/drills/format/firstDrill';
 import type { Part } from '../../../../src/features/course/labs/format/lab';
 import { exercisesNamed } from '../../../../src/features/course/practice/format/catalog';
 import { textsIn } from '../../../../src/features/course/practice/format/exercise';
 import { filled, variationOf } from '../../../../src/features/course/practice/format/variation';
-import { projectFolder } from '../../../process/sandbox';
+import { projectFolder, Sandbox } from '../../../process/sandbox';
 import { allCommandsIn, coreLabs, proseIn, tracks } from './coreLabs';
 
 // A "name" is a tool, an option with its tool such as "kafka-topics --list", or a column such as "column Isr".
@@ -68,6 +70,25 @@ function neededByExercise(id: string, language: string): readonly string[] {
   );
 }
 
+/** The commands that the first drill lists at its start. */
+let inBriefing: readonly string[];
+beforeAll(() => {
+  const sandbox = new Sandbox();
+  const briefing = sandbox.run(`kafka-lab drill start ${firstDrill.name} --seed 1`).stdout;
+  sandbox.remove();
+  inBriefing = briefing.match(/(?<=^ {2})kafka-lab [a-z ]+/gm)!.flatMap(namesInCommand);
+});
+
+/** Its solution, Kafka's commands that show its cause, and the columns that its hints name. */
+function neededByFirstDrill(language: string): readonly string[] {
+  const drill = inLanguage(new DrillCatalog(projectFolder).find(firstDrill.name)!, language);
+  const looks = drill.evidence.map(({ command }) => command).filter((command) => !command.startsWith('kafka-lab'));
+  const commands = [drill.command ?? '', ...looks, ...drill.withLooks.solution];
+  return [...commands.flatMap(namesInCommand), ...columnsIn(codeIn(drill.texts.hints))].filter(
+    (name) => !inBriefing.includes(name),
+  );
+}
+
 /** Goes through the core path, and lists what the learner needs before a visible text has taught it. */
 function askedTooEarly(language: string, edit?: (text: string) => string): readonly string[] {
   const taught = new Set<string>();
@@ -95,6 +116,7 @@ function askedTooEarly(language: string, edit?: (text: string) => string): reado
     read(lab.closing);
     for (const id of tracks.exercises[number] ?? []) ask(id, neededByExercise(id, language));
   }
+  ask('first drill', neededByFirstDrill(language));
   return [...faults];
 }
 
@@ -108,6 +130,7 @@ describe.each(['en', 'ko'])('in %s', (language) => {
     ['step 5.5: kafka-broker-api-versions', hidden('kafka-broker-api-versions')],
     ['find-refusing-partitions: kafka-topics --under-min-isr-partitions', hidden('--under-min-isr-partitions')],
     ['find-leaderless: kafka-topics --unavailable-partitions', hidden('--unavailable-partitions')],
+    ['first drill: kafka-topics --under-replicated-partitions', hidden('--under-replicated-partitions')],
     ['end-the-outage: column Elr', (text) => text.replaceAll('`Elr`', '`Elr` (lab 15)')],
     ['count-partitions: column PartitionCount', (text) => text.replace(/^PartitionCount: .*\n/m, '')],
     ['write-with-key: kafka-console-producer --property', withoutProse('--property')],
