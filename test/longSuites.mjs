@@ -88,9 +88,9 @@ const suites = {
     needs: [['java'], ['mvn'], ['unshare'], ['ip']],
   },
   'real-guide': {
-    description: 'the commands of docs/guide/real-cluster.md on real clusters',
+    description: 'the commands of docs/guide/real-cluster.md and of lab 45 on real clusters',
     preparation: node('real/download.ts'),
-    argv: inOwnNetwork(vitest('test/real/guide')),
+    argv: inOwnNetwork(vitest('test/real/guide', 'test/real/restartLab')),
     needs: [['java'], ['mvn'], ['unshare'], ['ip'], ['pgrep']],
   },
 };

@@ -5,14 +5,13 @@ import { reportFileRead } from '../../host/files/wholeText';
 import { fileSystem } from '../../host/host';
 import { join } from '../../host/paths';
 import { activeLab, clusterHome, labFolder } from '../locations/clusterPaths';
+import { preparedFolderName } from '../locations/operatorFolder';
 
 // The files that a lab's set-up writes stay in the lab's folder, and Kafka's tools find them there. In the learner's
 // working directory, a file such as package.json could make another program run the author's code.
 
 /** The contents of files by their names. */
 export type NamedFiles = ReadonlyMap<string, Uint8Array>;
-
-export const preparedFolderName = 'files';
 
 const maxFiles = 100;
 const maxFileBytes = 1_000_000;

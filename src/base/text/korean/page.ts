@@ -349,4 +349,6 @@ export const pageSentences = {
     '{0}에서 레코드가 유실되는 가장 짧은 사고를 별도 클러스터에서 재생합니다.',
   'The picture is closed during practice, because it would show the answers.':
     '연습 중에는 답이 드러나지 않도록 그림을 표시하지 않습니다.',
+  'The picture is closed in this lab, because a real cluster has none.':
+    '실제 클러스터에는 그림이 없으므로 이 실습에서는 그림을 닫아 둡니다.',
 } as const;

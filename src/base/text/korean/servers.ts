@@ -59,4 +59,16 @@ export const serverSentences = {
     'ZooKeeper는 한 대만 시뮬레이션하며 clientPort={0} 설정이 필요합니다',
   'number of brokers; their ids skip 101 to 199, which the controllers get':
     '브로커 수. 컨트롤러가 쓰는 ID 101~199는 건너뜁니다',
+  'number of times that a partition was without a leader or under its minimum':
+    '파티션이 리더를 잃거나 최소 ISR을 채우지 못한 횟수',
+  '{0} stopped brokers {1} at once: {2}': '{0} 명령이 브로커 {1}{을/를} 한꺼번에 중지함: {2}',
+  '{0} came too early, because broker {1} was not back in sync: {2}':
+    '브로커 {1}{이/가} ISR에 복귀하기 전에 {0} 명령을 너무 일찍 실행함: {2}',
+  '{0}, because of this: {1}': '{0}. 원인: {1}',
+  '{0} had no leader': '{0}에 리더가 없었음',
+  '{0} had {1} of the {2} in-sync replicas that it needs': '{0}의 ISR에 레플리카가 {2}개 필요한데 {1}개뿐이었음',
+  "A real cluster has no kafka-lab. In this lab, use Kafka's scripts, the logs and sleep. Stuck? kafka-lab lab hint":
+    '실제 클러스터에는 kafka-lab이 없습니다. 이 실습에서는 Kafka 스크립트, 로그, sleep만 쓰세요. 막혔다면: kafka-lab lab hint',
+  'This lab has a folder of its own, and sleep must move its clock. First run:':
+    '이 실습은 전용 폴더에서 진행하고, sleep이 실습의 시계를 움직여야 합니다. 먼저 실행하세요:',
 } as const;

@@ -7,7 +7,7 @@ interface ClosedViews {
   readonly view: Message;
   readonly explain: Message;
   /** What the picture shows in place of the cluster. */
-  readonly picture: 'drill' | 'practice';
+  readonly picture: 'drill' | 'practice' | 'operator';
 }
 
 /**
@@ -21,6 +21,8 @@ export interface Activity {
   readonly clusterId?: string;
   /** The lab whose steps the learner follows. */
   readonly labId?: string;
+  /** The folder in which the learner works, if it has one of its own. */
+  readonly ownFolder?: string;
   /** Its name and position, for the prompt. */
   place(): Phrase | undefined;
   language(): string | undefined;

@@ -2,8 +2,11 @@ import { unlessFailed } from '../../../base/unlessFailed';
 import { currentHost, fileSystem } from '../../../host/host';
 import { join } from '../../../host/paths';
 import { type Progress, progressOfLab } from '../../../storage/files/labProgress';
+import { clusterFileIn, labFolder } from '../../../storage/locations/clusterPaths';
+import { operatorFolderOf } from '../../../storage/locations/operatorFolder';
 import type { Activity, HelpRow } from './activity';
 import { commandForAnswer } from './bareAnswer';
+import { operatorParts } from './operator';
 
 const help: readonly HelpRow[] = [
   ['goal', ['show the step again']],
@@ -14,8 +17,8 @@ const help: readonly HelpRow[] = [
   ['skip', ['let kafka-lab do the step']],
   ['undo', ['take back the last change']],
   ['reset', ['begin the step again']],
-  ['kafka-lab status', ['show the state of the cluster']],
 ];
+const statusHelp: HelpRow = ['kafka-lab status', ['show the state of the cluster']];
 
 /** The number of a built-in lab, or else its id. */
 export function labName(id: string): string {
@@ -33,6 +36,7 @@ export function labActivity(home: string, id: string): Activity {
     const progress = unlessFailed(() => progressOfLab(home, id));
     return progress && read(progress);
   };
+  const folder = operatorFolderOf(clusterFileIn(labFolder(home, id)));
   return {
     activityKind: 'lab',
     clusterId: id,
@@ -48,8 +52,9 @@ export function labActivity(home: string, id: string): Activity {
       goal: 'lab status',
       undo: 'undo',
     }),
-    help: () => help,
     answerCommand: (line) => commandForAnswer('lab answer', line),
+    help: () => (folder === undefined ? [...help, statusHelp] : help),
     canReset: true,
+    ...(folder !== undefined && operatorParts(folder)),
   };
 }

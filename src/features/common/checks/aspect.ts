@@ -19,6 +19,8 @@ export interface Aspect<S> {
   readonly onlyGrows?: boolean;
   /** Replaces the usual message if the check's pattern is "some" or "none". */
   someOrNoneMessage?(subject: S, value: Value, hasPassed: boolean): Phrase;
+  /** Replaces the usual message if a check fails because the number is too high. */
+  tooHighMessage?(view: StoredCluster): Phrase;
   /** What the ids in the value name. The default is brokers. */
   readonly nodeKind?: NodeKind;
   /** Set if the value is always one of these words. */

@@ -12,7 +12,16 @@ import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { Aspect } from './aspect';
 import { requireKnownNode } from './knownNames';
 import { NotFoundError } from './notFoundError';
-import { matchesPattern, namedIds, type Pattern, parsePattern, type Value, type ValueKind, valueText } from './pattern';
+import {
+  isTooHigh,
+  matchesPattern,
+  namedIds,
+  type Pattern,
+  parsePattern,
+  type Value,
+  type ValueKind,
+  valueText,
+} from './pattern';
 import { type RealView, ValueUnavailable } from './realView';
 import { type CheckTarget, type EachPartition, parseSubject } from './subjects';
 
@@ -200,6 +209,8 @@ function evaluateOne(view: StoredCluster, check: Check, { aspect, subject, argum
     const result = compareValue(check, value, aspect, subject, argument);
     if (result.passed) requireKnownValues(view, check.pattern, aspect, value);
     if (!result.passed && value === 'gone' && aspect.notFoundError) throw aspect.notFoundError(view, subject);
+    if (!result.passed && aspect.tooHighMessage && isTooHigh(Number(value), check.pattern))
+      return { ...result, message: aspect.tooHighMessage(view) };
     return result.passed
       ? result
       : { ...result, reasons: aspect.explainFailure?.(view, subject, check.pattern, argument) ?? [] };

@@ -2,6 +2,7 @@ import type { Phrase } from '../../../base/text/phrase';
 import { knowledgeOf } from '../../../sim/model/knowledge';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { Aspect, SubjectKind } from './aspect';
+import { interruptionsAspect } from './interruptions';
 import { isTooHigh } from './pattern';
 import { throttleSettings } from './throttles';
 import { unwritableTopics } from './unwritableTopics';
@@ -41,6 +42,7 @@ export const clusterChecks: SubjectKind<undefined> = {
       label: () => ['the phase of the migration'],
       read: (view) => view.migration().phase,
     },
+    interruptions: interruptionsAspect,
     throttles: findingsAspect(['number of throttle settings'], throttleSettings),
     unwritable: findingsAspect(['number of topics that do not accept writes with acks=all'], unwritableTopics),
   },

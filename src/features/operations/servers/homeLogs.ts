@@ -10,9 +10,11 @@ import { type LogFile, logFiles } from '../../../sim/nodeLogs/templates';
 import { readLogTexts } from '../../../sim/nodeLogs/texts';
 import { makeFolder } from '../../../storage/files/createCluster';
 import { homeLogNames, kafkaHomeAround, logsMarkerName, realKafkaJarIn } from '../../../storage/locations/kafkaHome';
+import { operatorFolderOf } from '../../../storage/locations/operatorFolder';
 import { clientLocation } from '../../../storage/sessions/clientPlace';
 import { closeSessions, isReplayed } from '../../../storage/sessions/openSessions';
 import { readerOf } from '../../views/logs';
+import { writeBrokerLogs } from './brokerLogs';
 import { printHint, type ScriptContext } from './scriptContext';
 
 // The folder `logs` of a Kafka home. As in Kafka, all servers append to one server.log.
@@ -23,8 +25,9 @@ export async function withHomeLog(
   isDaemon: boolean,
   run: (script: ScriptContext) => Promise<number>,
 ): Promise<number> {
-  if (kafkaHomeOf(script) === undefined) return run(script);
-  const earlierLines = isDaemon ? nodeLines(script)['server.log'] : undefined;
+  const hasHome = kafkaHomeOf(script) !== undefined;
+  if (!hasHome && operatorFolderOf(script.cli.path) === undefined) return run(script);
+  const earlierLines = isDaemon && hasHome ? nodeLines(script)['server.log'] : undefined;
   let hasStarted = false;
   // A script in the foreground first waits when its node has started.
   const pause: ScriptContext['pause'] = (ms) => {
@@ -39,6 +42,8 @@ export async function withHomeLog(
 
 /** @param earlierLines the nodes' lines before a start with -daemon. The later ones become its console output */
 export function updateHomeLog(script: ScriptContext, earlierLines?: readonly string[]): void {
+  closeSessions();
+  writeBrokerLogs(script.cli, script.cli.path);
   inLogFolder(script, (folder) => {
     const lines = nodeLines(script);
     for (const file of logFiles) {
@@ -67,6 +72,7 @@ export function zooKeeperLog(script: ScriptContext, isDaemon: boolean): (line: s
 
 function kafkaHomeOf({ cli }: ScriptContext): string | undefined {
   if (isReplayed() || containerNameOf(clientLocation()) !== undefined) return undefined;
+  if (operatorFolderOf(cli.path) !== undefined) return undefined;
   return kafkaHomeAround(currentCommand().folder) ?? kafkaHomeAround(cli.home);
 }
 

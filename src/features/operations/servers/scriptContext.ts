@@ -1,5 +1,6 @@
 import type { Message } from '../../../base/text/phrase';
 import type { CommandCause } from '../../../sim/model/causes';
+import { operatorFolderOf } from '../../../storage/locations/operatorFolder';
 import type { CliContext } from '../../common/command/context';
 import { printHintLine } from '../../common/command/hint';
 import { withLabAdvice } from '../../common/command/labAdvice';
@@ -17,7 +18,8 @@ export interface ScriptContext {
 
 /** Explains a result. Only a terminal gets the text, so that scripts get exactly what Kafka prints. */
 export function printHint({ cli }: ScriptContext, hint: Message): void {
-  printHintLine(cli.streams, withLossWarning(cli, hint));
+  // An operator must find the reason in the broker's log.
+  if (operatorFolderOf(cli.path) === undefined) printHintLine(cli.streams, withLossWarning(cli, hint));
 }
 
 /** Reports something that Kafka would do, but kafka-lab cannot simulate. Returns the exit code. */

@@ -18,6 +18,7 @@ import { isZooKeeperStopped, zooKeeperOutage } from '../../../sim/model/zooKeepe
 import { NodeLogs } from '../../../sim/nodeLogs/nodeLogs';
 import { readLogTexts } from '../../../sim/nodeLogs/texts';
 import { waitForJoin } from '../../../sim/operations/nodes';
+import { operatorFolderOf } from '../../../storage/locations/operatorFolder';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { lastStartOf, noteSignOfLife } from '../../../storage/sessions/foregroundNodes';
 import { closeSessions } from '../../../storage/sessions/openSessions';
@@ -96,7 +97,7 @@ const roleOf = (node: Pick<NodeDescription, 'role'> | undefined): 'broker' | 'co
  * @param before the last record before this start
  */
 function hintAtKill({ cli }: ScriptContext, session: ClusterSession, node: NodeDescription, before: number): void {
-  if (!showsHints(cli.streams)) return;
+  if (!showsHints(cli.streams) || operatorFolderOf(cli.path) !== undefined) return;
   const needsHint = session.read(
     (view) =>
       view.node(node.id)?.process === 'running' &&

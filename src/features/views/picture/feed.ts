@@ -19,7 +19,7 @@ import { type Scene, sceneOf } from './scene';
 /** What the picture can show now. A drill or a round of practice hides its cluster. */
 export type Present =
   | { readonly kind: 'cluster'; readonly scene: Scene }
-  | { readonly kind: 'drill' | 'practice' }
+  | { readonly kind: 'drill' | 'practice' | 'operator' }
   | { readonly kind: 'missing' | 'unreadable'; readonly reason: string };
 
 /** A message to the picture. After a present without a cluster, the past begins again. */

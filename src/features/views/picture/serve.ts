@@ -86,6 +86,7 @@ export async function servePage(context: CliContext, options: PageOptions): Prom
 const closedNotices = {
   drill: 'A drill is running. This view is closed until its end.',
   practice: 'The picture is closed during practice, because it would show the answers.',
+  operator: 'The picture is closed in this lab, because a real cluster has none.',
 } as const;
 
 /** The updates that a page needs if it opens later. */

@@ -14,6 +14,7 @@ import { printRemark } from '../../course/labs/commands/remark';
 import { momentOf, type StepMoment } from '../../course/labs/verdict/stepMoment';
 import { LineJudge } from '../../course/labs/verdict/verdict';
 import type { PracticeCoach } from '../../course/practice/commands/coach';
+import { writeBrokerLogs } from '../../operations/servers/brokerLogs';
 import { hintAtAnswer } from './bareAnswers';
 import { activeAttempt } from './promptSteps';
 import { StepPicture } from './stepPicture';
@@ -50,6 +51,8 @@ export class LabCoach {
   private async judgeStep(context: CliContext, line: string, exitCode: number): Promise<void> {
     const attempt = activeAttempt(context);
     if (!attempt) return;
+    // Brokers also log while the learner sleeps.
+    unlessFailed(() => writeBrokerLogs(context, attempt.folder.cluster));
     const hasError = exitCode !== 0 || this.hasToolProblem(attempt);
     // A command such as `lab reset` has filled the screen with the step's text.
     const drawing = /^kafka-lab lab\b/.test(line) ? [] : await this.drawingOf(context, attempt, hasError);

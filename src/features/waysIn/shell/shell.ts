@@ -17,6 +17,7 @@ import { canOfferShell } from '../../common/command/shellOffer';
 import { courseElsewhere } from '../../course/learn/workElsewhere';
 import type { OwnHelp } from '../completion/commandLine';
 import { completer } from './completer';
+import { FolderMoves } from './folderMoves';
 import { LabCoach } from './labCoach';
 import { missingProgramHints } from './missingPrograms';
 import { withOwnHelp } from './promptHelp';
@@ -66,9 +67,12 @@ async function promptLoop(
 ): Promise<void> {
   const prompt = currentHost().terminal.openPrompt(new ShellHistory(context.home), completer(ownHelp, context));
   const coach = new LabCoach();
+  const moves = new FolderMoves();
   let exitCode = 0;
   let { firstLine } = guide;
   while (guide.goesOn?.() ?? true) {
+    const move = moves.nextLine();
+    if (move !== undefined) await bash.run(move, exitCode);
     const typed = firstLine ?? (await readCommand(context, prompt, guide.offer?.()));
     firstLine = undefined;
     if (typed === undefined) return; // End of input (Ctrl-D).

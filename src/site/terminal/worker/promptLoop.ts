@@ -5,6 +5,7 @@ import { shellClocks } from '../../../features/common/command/shellClock';
 import { shellDisks } from '../../../features/common/command/shellDisks';
 import { commandNames } from '../../../features/common/commandsOnPath/links';
 import { clusterKind } from '../../../features/operations/docker/clusterKind';
+import { FolderMoves } from '../../../features/waysIn/shell/folderMoves';
 import { LabCoach } from '../../../features/waysIn/shell/labCoach';
 import { readCommand } from '../../../features/waysIn/shell/promptSteps';
 import { withLongCommands } from '../../../features/waysIn/shell/shortWords';
@@ -36,6 +37,7 @@ export class PromptLoop {
   private readonly terminal: PageTerminal;
   private readonly session: ShellSession;
   private readonly coach = new LabCoach();
+  private readonly moves = new FolderMoves();
   private language = '';
 
   /** Call it inside a process, and `run` outside. */
@@ -99,6 +101,7 @@ export class PromptLoop {
   private async readLine(streams: Streams): Promise<string> {
     const { session, link } = this;
     if (!fileSystem().exists(session.folder)) session.folder = homeFolder;
+    await this.followActivity(streams);
     this.followLanguage();
     this.sendPlace();
     const context = await cliContext([], streams, []);
@@ -123,6 +126,8 @@ export class PromptLoop {
   private async runLine(line: string): Promise<void> {
     const { session, link } = this;
     const isDone = await this.inProcess(async (streams) => {
+      // The guide may have begun or left a lab while the prompt waited.
+      await this.followActivity(streams);
       this.coach.beforeLine(await cliContext([], streams, []));
       const timer = setTimeout(() => link.send({ type: 'commandWaits' }), longCommandMs);
       await session.run(line, streams).finally(() => clearTimeout(timer));
@@ -138,6 +143,11 @@ export class PromptLoop {
     link.send({ type: 'commandEnd', end: { line, exitCode: session.exitCode } });
     if (session.hasExited) link.send({ type: 'exit' });
     session.hasExited = false;
+  }
+
+  private async followActivity(streams: Streams): Promise<void> {
+    const line = this.moves.nextLine();
+    if (line !== undefined) await this.session.run(line, streams);
   }
 
   private async printAdvice(line: string, { output }: Streams): Promise<void> {

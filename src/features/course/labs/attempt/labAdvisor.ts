@@ -3,7 +3,9 @@ import { fileSystem } from '../../../../host/host';
 import { ShellEndedError } from '../../../../host/interfaces/shell';
 import { catalogOf } from '../../../../sim/cluster/nodeConfigs';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { keepPreparedFiles } from '../../../../storage/files/preparedFiles';
 import { restoreCluster } from '../../../../storage/files/savedClusters';
+import { isBrokenForGood } from '../../../common/checks/check';
 import { commandsOf, type Lab, type Scenario, type Step } from '../format/lab';
 import { commandsBefore, restoreShell } from '../running/preparation';
 import { Sandbox, type SandboxHost, withShell } from '../running/sandbox';
@@ -56,6 +58,7 @@ export class LabAdvisor {
    * @param passesAllChecks whether the checks of the step pass now. Then only the later steps are tried
    */
   async findDeadEnd(folder: LabFolder, step: Step, passesAllChecks: boolean): Promise<Stuck | undefined> {
+    if (this.lab.frontMatter.operator) return this.findOperatorsDeadEnd(folder, step);
     const fingerprint = (path: string) => this.host.withCluster(path, (session) => session.read(clusterFingerprint));
     // The solutions always work from the beginning of a step.
     if (!passesAllChecks && fingerprint(folder.cluster) === fingerprint(folder.stepStartPath(step.number)))
@@ -65,11 +68,32 @@ export class LabAdvisor {
       : await this.withStepTrial(folder, step, async (trial) => ((await trial.remainingCommands()) ? undefined : step));
     if (!blocked) return undefined;
     const restartStep = await this.lastSolvableStep(folder, step);
-    const restart = restartStep ? `goto ${restartStep.number}` : `start ${this.lab.frontMatter.id} --again`;
-    const command = restartStep === step ? 'reset' : restart;
     const correction =
       restartStep === step ? await this.withStepTrial(folder, step, (trial) => trial.findCorrection()) : undefined;
-    return { step: blocked.number, wayBack: `kafka-lab lab ${command}`, ...correction };
+    return { step: blocked.number, wayBack: this.wayBack(step, restartStep), ...correction };
+  }
+
+  /**
+   * A copy of the cluster lacks the learner's files, and an operator has none of the repairs of kafka-lab. So only a
+   * check that can never pass again shows a dead end.
+   */
+  private findOperatorsDeadEnd(folder: LabFolder, step: Step): Stuck | undefined {
+    const { steps } = this.lab;
+    const checks = steps.slice(steps.indexOf(step)).flatMap((each) => each.checks);
+    const isBroken = (path: string) =>
+      this.host.withCluster(path, (session) =>
+        session.read((view) => checks.some((check) => isBrokenForGood(view, check))),
+      );
+    if (!isBroken(folder.cluster)) return undefined;
+    const restartStep = steps
+      .slice(0, steps.indexOf(step) + 1)
+      .findLast(({ number }) => folder.hasStepStart(number) && !isBroken(folder.stepStartPath(number)));
+    return { step: step.number, wayBack: this.wayBack(step, restartStep) };
+  }
+
+  private wayBack(step: Step, restartStep: Step | undefined): string {
+    if (restartStep === step) return 'kafka-lab lab reset';
+    return `kafka-lab lab ${restartStep ? `goto ${restartStep.number}` : `start ${this.lab.frontMatter.id} --again`}`;
   }
 
   /** The commands of the step's solution that the learner still has to run; undefined if that is not known. */
@@ -120,14 +144,14 @@ export class LabAdvisor {
 
   /**
    * Runs `action` with a `StepTrial`, which tries the solutions on a copy of the learner's cluster. Returns undefined
-   * in the same cases as `onCopy`, or if the cluster at the step's start was not saved.
+   * in the same cases as `onCopy`, if the cluster at the step's start was not saved, and for an operator.
    */
   private async withStepTrial<T>(
     folder: LabFolder,
     step: Step,
     action: (trial: StepTrial) => Promise<T>,
   ): Promise<T | undefined> {
-    if (!folder.hasStepStart(step.number)) return undefined;
+    if (!folder.hasStepStart(step.number) || this.lab.frontMatter.operator) return undefined;
     const steps = this.lab.steps.slice(this.lab.steps.indexOf(step));
     return this.onCopy(folder.stepStartPath(step.number), steps, this.commandsToStartOf(step), async (sandbox) => {
       // `prepare` runs the solution from the step's start, to find out which of its commands change something.
@@ -208,6 +232,7 @@ export class LabAdvisor {
       sandbox.copyClusterFrom(folder.stepStartPath(step.number));
       const changes = await runAndListChanges(sandbox, solution);
       restoreCluster(sandbox.cluster, folder.cluster);
+      if (this.lab.frontMatter.operator) keepPreparedFiles(folder.path, sandbox.files());
       return changes;
     });
   }

@@ -2,6 +2,7 @@ import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { newStep, type Progress, type ReviewCard, type StepProgress } from '../../../../storage/files/labProgress';
 import { resetStepRuns } from '../../../../storage/files/stepRuns';
 import { type Check, type CheckResult, checkResultText, evaluateCheck } from '../../../common/checks/check';
+import { writeBrokerLogs } from '../../../operations/servers/brokerLogs';
 import { type ConsoleGroup, type Hint, type Lab, type Question, questionsOf, type Step } from '../format/lab';
 import { createLabCluster } from '../running/labCluster';
 import { commandsBefore, LabError, runSetup, type Setup } from '../running/preparation';
@@ -13,6 +14,7 @@ import { blockNumberOf } from './hiddenBlocks';
 import { nextHint } from './hints';
 import { LabAdvisor, type Stuck } from './labAdvisor';
 import { LabFolder } from './labFolder';
+import { markOperatorFolder, restoreOperatorFiles, saveOperatorFiles } from './operatorFiles';
 import { afterReview, cardsOfOldProgress, cardsToKeep, withMissed } from './review';
 import { fromEarlierAttempts, hadHelp, maxPointsOf } from './score';
 
@@ -199,6 +201,7 @@ export class LabAttempt {
     if (!this.folder.hasStepStart(number))
       throw new LabError(['You have not reached step {0} yet. Finish this step, or run: kafka-lab lab skip', number]);
     this.folder.restoreStep(number);
+    if (this.lab.frontMatter.operator) restoreOperatorFiles(this.folder.path, number);
     this.enterStep(number);
   }
 
@@ -311,6 +314,7 @@ export class LabAttempt {
     );
     this.enterStep(number);
     this.folder.saveStepStart(number);
+    if (this.lab.frontMatter.operator) saveOperatorFiles(this.folder.path, number);
     const savedProgress = this.progress.steps[number];
     this.save({ steps: { ...this.progress.steps, [number]: savedProgress ?? newStep(this.host.wallClock()) } });
   }
@@ -327,6 +331,10 @@ export class LabAttempt {
   private enterStep(number: number): void {
     this.save({ step: number });
     resetStepRuns(this.folder.path);
+    if (!this.lab.frontMatter.operator) return;
+    // The learner may have deleted the folder.
+    markOperatorFolder(this.folder.path, true);
+    writeBrokerLogs(this.host, this.folder.cluster);
   }
 
   private markDone(answerResults: readonly AnswerResult[], nowMs: number): void {

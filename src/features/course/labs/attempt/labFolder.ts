@@ -14,20 +14,17 @@ import {
   progressName,
   writeProgress,
 } from '../../../../storage/files/labProgress';
-import {
-  keepPreparedFiles,
-  type NamedFiles,
-  plainFilesIn,
-  preparedFolderName,
-} from '../../../../storage/files/preparedFiles';
+import { keepPreparedFiles, type NamedFiles, plainFilesIn } from '../../../../storage/files/preparedFiles';
 import { bytesToExport, restoreCluster, saveCluster } from '../../../../storage/files/savedClusters';
 import { clusterFileIn, labFolder } from '../../../../storage/locations/clusterPaths';
+import { preparedFolderName } from '../../../../storage/locations/operatorFolder';
 import { firstBytes, isClusterFile, pathExists } from '../../../../storage/store/clusterFile';
 import { inLanguage } from '../catalog/labCatalog';
 import { ownId, withId } from '../catalog/ownId';
 import type { Lab } from '../format/lab';
 import { readLab } from '../format/readLab';
 import { codeInName, editionsOf, translationOf } from '../format/translation';
+import { markOperatorFolder } from './operatorFiles';
 
 const markdownName = 'lab.md';
 /** In an export, the names of the set-up's files begin with this. */
@@ -45,8 +42,8 @@ function swapName(name: string): string {
   return name === stepStartName(0) ? presentName : name;
 }
 
-/** Whether a file belongs to one attempt at the lab: the lab's text, a translation, or the saved cluster of a step. */
-const isAttemptFile = (name: string) => /^(?:lab(?:\.[a-z]{2})?\.md|step-\d+\.db)$/.test(name);
+/** Whether a file belongs to one attempt at the lab: the lab's text, a translation, or the beginning of a step. */
+const isAttemptFile = (name: string) => /^(?:lab(?:\.[a-z]{2})?\.md|step-\d+\.(?:db|json))$/.test(name);
 
 /**
  * The folder of a lab that a learner has started, beside the learner's own cluster. It contains the lab's cluster, the
@@ -110,6 +107,7 @@ export class LabFolder {
       for (const name of plainFilesIn(prepared).keys()) fileSystem().remove(join(prepared, name));
       for (const { name, text } of files) fileSystem().write(join(this.path, name), text, { mode: 0o644 });
     });
+    markOperatorFolder(this.path, readLab(this.text).lab?.frontMatter.operator === true);
   }
 
   /** All files of the lab by name, including a copy of the present cluster. @throws ClusterFileError */

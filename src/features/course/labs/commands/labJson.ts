@@ -1,4 +1,5 @@
 import { printEnvelope } from '../../../../base/text/envelope';
+import { operatorFolderOf } from '../../../../storage/locations/operatorFolder';
 import { checkResultJson } from '../../../common/checks/check';
 import type { CliContext } from '../../../common/command/context';
 import { isStillHidden } from '../attempt/hiddenBlocks';
@@ -18,6 +19,7 @@ export function printLabJson(context: CliContext, attempt: LabAttempt, result?: 
     lab: lab.frontMatter.id,
     title: lab.frontMatter.title,
     profile: progress.profile,
+    ...(lab.frontMatter.operator && { folder: operatorFolderOf(attempt.folder.cluster) }),
     steps: lab.steps.length,
     finished: progress.finishedMs !== null,
     ...outcomeOf(progress),

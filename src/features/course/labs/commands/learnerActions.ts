@@ -20,6 +20,7 @@ import { commandsWithUnseenOutput } from '../verdict/unseenOutput';
 import { answerPlaceholder, askQuestion } from './askLearner';
 import type { ConsentOptions } from './consent';
 import { printLabJson, textOf } from './labJson';
+import { wayToFolder } from './operatorShell';
 import type { LabPrinter } from './printer';
 import { printerFor } from './screenPrinter';
 
@@ -151,12 +152,13 @@ export function skip(context: CliContext, options: FormatOption & ConsentOptions
   });
 }
 
-/** The solutions ran in a temporary folder, so the learner does not have the files that they wrote. */
+/** The solutions ran in a temporary folder, so only an operator's folder has the files that they wrote. */
 function printSkippedCommands({ attempt, printer }: LabContext, commands: readonly string[], lastStep: number): void {
   const laterCommands = attempt.lab.steps.flatMap((each) =>
     each.number > lastStep ? solutionOf(each, attempt.progress) : [],
   );
-  const fileCommands = commands.filter((command) => writesFileFor(command, laterCommands));
+  const hasFiles = attempt.lab.frontMatter.operator;
+  const fileCommands = commands.filter((command) => !hasFiles && writesFileFor(command, laterCommands));
   const others = commands.filter((command) => !fileCommands.includes(command));
   printer.printPastCommands(['kafka-lab ran this for you:'], others);
   printer.printCommands(['Later steps need files that are not in your folder yet. Create them with:'], fileCommands);
@@ -208,7 +210,7 @@ export function solution(context: CliContext, { format }: FormatOption): Promise
     // If the step has no solution section, the commands in its text (its console blocks) are the solution.
     const parts = step.solution ?? step.parts.filter(({ kind }) => kind === 'console');
     if (format !== 'json') return printer.printSolution(parts);
-    const commands = solutionOf(step, progress);
+    const commands = [...wayToFolder(attempt), ...solutionOf(step, progress)];
     return printEnvelope(context.print, 'lab-solution', { step: step.number, text: textOf(parts), commands });
   });
 }

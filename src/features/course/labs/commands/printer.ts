@@ -39,8 +39,9 @@ import {
 import { commandsIn } from '../running/solutions';
 import { outlineOf } from '../verdict/callShape';
 import type { AdvisedCommand, StepCommand } from '../verdict/stepCommands';
-import { mayBeOwnWay } from '../verdict/stepMoment';
+import { mayBeOwnWay, momentOf } from '../verdict/stepMoment';
 import { answerPlaceholder, withoutBackticksAndFullStop } from './askLearner';
+import { operatorSetUp } from './operatorShell';
 
 /** Longest line of prose, in columns: wider text is hard to read. */
 const maxColumns = 100;
@@ -102,6 +103,9 @@ export class LabPrinter {
       paint.faint(`  (${translate(['step {0} of {1}', step.number, lab.steps.length])})`);
     if (this.isBesideGuide) return this.print(heading, paint.faint(translate(['The guide shows this step.'])));
     this.print('', heading, '');
+    const setUp = operatorSetUp(attempt);
+    this.printCommands(['This lab has a folder of its own, and sleep must move its clock. First run:'], setUp);
+    if (setUp.length > 0) this.print('');
     this.printStepParts(partsUpTo(step, attempt.unansweredQuestion));
     return this.printNextAction();
   }
@@ -171,7 +175,8 @@ export class LabPrinter {
     if (this.showsGoalsOf(step) && checkResults.length > 0) {
       const failedChecks = checkResults.filter(({ passed }) => !passed).map(({ check }) => check);
       for (const goal of step.goals) this.printGoal(goal, isReached(goal, failedChecks));
-      shownResults = [];
+      // An operator has no other way to learn which command did the harm.
+      shownResults = attempt.lab.frontMatter.operator && stuck ? [...momentOf(attempt).brokenChecks] : [];
     }
     // After a mistake, omit the reasons: their advice could contradict the recovery command.
     const textOf = (verdict: CheckResult) =>

@@ -1,9 +1,10 @@
 import { absolutePath } from '../../../../host/process/commandState';
-import { activeLab, setActiveLab } from '../../../../storage/locations/clusterPaths';
+import { activeLab, clusterFileIn, labFolder, setActiveLab } from '../../../../storage/locations/clusterPaths';
 import { drillLabId } from '../../../../storage/locations/drillFolder';
 import type { CliContext } from '../../../common/command/context';
 import { printWrapped } from '../../../common/command/output';
 import { suggestedCommand } from '../../../common/command/suggestedCommand';
+import { writeBrokerLogs } from '../../../operations/servers/brokerLogs';
 import {
   exportCluster,
   type ForceOption,
@@ -34,5 +35,6 @@ export function importLabOrCluster(context: CliContext, file: string, options: F
   if (!mayBePackedLab(path)) return importCluster(context, ['import'], file, options);
   const lab = unpackLab(path, context.home, forceHint(['import'], file, options));
   setActiveLab(context.home, lab);
+  writeBrokerLogs(context, clusterFileIn(labFolder(context.home, lab)));
   return printWrapped(context, ['Loaded the lab {0} with its progress. Continue it with: kafka-lab lab', lab]);
 }

@@ -52,6 +52,8 @@ const textList = (value: unknown) =>
     : undefined;
 const labId = (value: unknown) => (typeof value === 'string' && isLabId(value) ? value : undefined);
 const labIds = (value: unknown) => (Array.isArray(value) && value.every(labId) ? (value as string[]) : undefined);
+const yesOrNo = (defaultValue: boolean): Field<boolean> =>
+  field(['true or false'], (value) => (typeof value === 'boolean' ? value : undefined), defaultValue);
 
 export const labFields: Fields<FrontMatter> = {
   id: field(['lower-case letters, digits and -'], labId, 'required'),
@@ -71,8 +73,9 @@ export const labFields: Fields<FrontMatter> = {
   brokers: field(['a whole number from 0 to {0}', 20], wholeNumber(0, 20), 3),
   controllers: field<number | undefined>(['a whole number from 1 to {0}', 9], wholeNumber(1, 9), undefined),
   // True if every broker is also a KRaft controller.
-  combined: field(['true or false'], (value) => (typeof value === 'boolean' ? value : undefined), false),
-  reasons: field(['true or false'], (value) => (typeof value === 'boolean' ? value : undefined), true),
+  combined: yesOrNo(false),
+  reasons: yesOrNo(true),
+  operator: yesOrNo(false),
   seed: field(['a whole number'], wholeNumber(0, Number.MAX_SAFE_INTEGER), 7),
   clock: field(
     ['{0} or {1}', 'manual', 'script'],

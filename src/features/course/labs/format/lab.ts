@@ -18,6 +18,8 @@ export interface FrontMatter {
   readonly combined: boolean;
   /** Whether a failed check says why it fails. False if the learner must find the cause. */
   readonly reasons: boolean;
+  /** The learner has only what an operator has: Kafka's scripts, and a folder with the brokers' files and logs. */
+  readonly operator: boolean;
   readonly seed: number;
   /** With 'script', `sleep` moves the cluster's clock. */
   readonly clock: 'manual' | 'script';

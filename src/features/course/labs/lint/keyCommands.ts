@@ -6,7 +6,7 @@ import { failedCheck, runAll, solutionOf, writesFile } from '../running/solution
 import { shapeOfCommand } from '../verdict/callShape';
 import { isSameCall } from '../verdict/slips';
 
-const waitCommand = /^kafka-lab (?:clock|settle)\b/;
+const waitCommand = /^(?:kafka-lab (?:clock|settle)|sleep)\b/;
 /** Such a consumer changes the cluster only by joining a group with a random name. */
 const consumerWithoutGroup = /^kafka-console-consumer(?![\s\S]*(?:--group|group\.id))/;
 const faultCommand = /^kafka-lab fault (?!clear|resume)/;

@@ -20,7 +20,7 @@ export function missingAtPrompt(lab: Lab): readonly Finding[] {
       setup.push(...step.setup);
       for (const command of solutionOf(step, scenario)) {
         typed.push(command);
-        for (const [name, message] of missingFor(command, setup, typed))
+        for (const [name, message] of missingFor(command, setup, typed, lab.frontMatter.operator))
           if (!findings.has(name)) findings.set(name, { line: step.line, message, lines: [] });
       }
     }
@@ -28,7 +28,13 @@ export function missingAtPrompt(lab: Lab): readonly Finding[] {
   return [...findings.values()];
 }
 
-function missingFor(command: string, setup: readonly string[], typed: readonly string[]): ReadonlyMap<string, Message> {
+/** @param hasFiles the learner works in the folder with the set-up's files */
+function missingFor(
+  command: string,
+  setup: readonly string[],
+  typed: readonly string[],
+  hasFiles: boolean,
+): ReadonlyMap<string, Message> {
   const onlyInSetup = (pattern: RegExp) =>
     namesIn(setup, pattern).filter((name) => !namesIn(typed, pattern).includes(name));
   const missing = new Map<string, Message>();
@@ -36,7 +42,7 @@ function missingFor(command: string, setup: readonly string[], typed: readonly s
     if (new RegExp(`\\$\\{?${name}\\b`).test(command))
       missing.set(name, ["only the set-up has the variable {0}. Set it in a step's commands too", name]);
   for (const name of onlyInSetup(writtenFile))
-    if (isNeededInFolder(name, command))
+    if (!hasFiles && isNeededInFolder(name, command))
       missing.set(name, [
         "the set-up writes {0}, but the learner's folder does not get it. Write it in a step's commands",
         name,

@@ -8,7 +8,8 @@ import type { FrontMatter } from '../format/lab';
 export type LabClusterPlan = Pick<
   FrontMatter,
   'id' | 'brokers' | 'controllers' | 'combined' | 'seed' | 'clock' | 'config'
->;
+> &
+  Partial<Pick<FrontMatter, 'operator'>>;
 
 /**
  * Creates the cluster of a lab, without running the lab's set-up. The cluster has a fixed seed.

@@ -15,6 +15,7 @@ import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { type NamedFiles, plainFilesIn } from '../../../../storage/files/preparedFiles';
 import { saveCluster } from '../../../../storage/files/savedClusters';
 import { clusterFileIn, homeFolderName, isPartOfCluster } from '../../../../storage/locations/clusterPaths';
+import { operatorMarkerIn } from '../../../../storage/locations/operatorFolder';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { closeSessions, closeSessionsOf } from '../../../../storage/sessions/openSessions';
 import { shellClocks } from '../../../common/command/shellClock';
@@ -174,6 +175,7 @@ export class Sandbox {
   createCluster(plan: LabClusterPlan, profile: ProfileId): void {
     fileSystem().makeFolder(dirname(this.cluster), { recursive: true, mode: 0o755 });
     createLabCluster(this.cluster, plan, profile, this.host.wallClock);
+    if (plan.operator) fileSystem().write(operatorMarkerIn(this.workFolder), '');
   }
 
   /** Replaces the sandbox's cluster by a copy of another cluster. @throws ClusterFileError */

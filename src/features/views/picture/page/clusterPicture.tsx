@@ -107,6 +107,8 @@ function whyNoCluster(present: Exclude<Present, { kind: 'cluster' }> | undefined
       return [
         "A drill is running. The picture would show the cause, so it is closed. Find the cause with Kafka's tools.",
       ];
+    case 'operator':
+      return ['The picture is closed in this lab, because a real cluster has none.'];
     case 'practice':
       return ['The picture is closed during practice, because it would show the answers.'];
     case 'missing':

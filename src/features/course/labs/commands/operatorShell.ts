@@ -1,0 +1,21 @@
+import { shellText } from '../../../../base/text/shell';
+import { currentHost } from '../../../../host/host';
+import { currentCommand } from '../../../../host/process/commandState';
+import { operatorFolderOf } from '../../../../storage/locations/operatorFolder';
+import { canOfferShell } from '../../../common/command/shellOffer';
+import type { LabAttempt } from '../attempt/labAttempt';
+
+/** The command that leads to the operator's folder. Empty if the lab has none, or if the learner is in it. */
+export function wayToFolder({ folder }: LabAttempt): readonly string[] {
+  const target = operatorFolderOf(folder.cluster);
+  return target === undefined || target === currentCommand().folder ? [] : [shellText(['cd', target])];
+}
+
+/** What gives the user's own shell the lab's folder, and a `sleep` that moves its clock. Our prompts have both. */
+export function operatorSetUp(attempt: LabAttempt): readonly string[] {
+  const way = canOfferShell() ? wayToFolder(attempt) : [];
+  if (way.length === 0) return [];
+  return currentHost().shell.userShell === 'windows'
+    ? ['kafka-lab shell']
+    : ['eval "$(kafka-lab env --clock)"', ...way];
+}
