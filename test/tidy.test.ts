@@ -57,7 +57,8 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'sim/broker': [...kafkaBasics, ...inSim('cluster', 'coordinators', 'log', 'model', 'rules')],
   'sim/zookeeper': [...inBase('jvm/limit', 'profiles', 'protocol'), ...inSim('broker/host', 'cluster', 'model')],
   'sim/timers': [
-    'base/profiles',
+    ...inBase('profiles', 'protocol'),
+    'sim/broker/refusedBatches',
     'sim/operations/schedule',
     ...inSim('broker/forwardRequest', 'cluster', 'coordinators', 'log', 'model', 'rules'),
   ],

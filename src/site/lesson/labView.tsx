@@ -193,6 +193,7 @@ function Goals({ goals }: Pick<ShownStep, 'goals'>) {
       {goals.map(({ text, isReached }, index) => (
         <p key={index}>
           <strong class={isReached ? 'site-good' : 'site-bad'}>{isReached ? '✓' : '✗'}</strong>{' '}
+          {!isReached && translate(['Not reached: {0}', ''])}
           <InlineText text={text} />
         </p>
       ))}

@@ -5,6 +5,8 @@ import type { Activity } from './activity';
 const openCommands: readonly string[] = [
   ...['learn', 'practice', 'lab', 'drill', 'exam', 'open', 'tour', 'shell', 'env', 'completion', 'complete'],
   ...['explain', 'undo', 'redo', 'export', 'import', 'share'],
+  // A shell's `sleep` runs this command.
+  'clock advance',
 ];
 
 const closedView: Message = [
@@ -16,6 +18,6 @@ export function operatorParts(folder: string): Partial<Activity> {
   return {
     ownFolder: folder,
     closedViews: { view: closedView, explain: closedView, picture: 'operator' },
-    refusalOf: ([name = '']) => (openCommands.includes(name) ? undefined : closedView),
+    refusalOf: (names) => ([names[0], names.join(' ')].some((each) => openCommands.includes(each!)) ? undefined : closedView),
   };
 }
