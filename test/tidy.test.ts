@@ -35,6 +35,7 @@ const forCommands = [
   'features/common/activity',
   'features/common/command',
   'features/common/checks',
+  'features/common/harm',
 ];
 
 /**
@@ -134,6 +135,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'kafka/clients/versions',
   ],
   'features/common/commandsOnPath': forCommands,
+  'features/common/harm': forCommands,
   'features/common/wire': [
     'host/process/wallClock',
     'host/node/sockets',
@@ -601,8 +603,9 @@ test("only replaceUserFile replaces a user's file", () => {
     ...below('features/common', 'commandsOnPath/programEnvironment'),
     ...below('features/course', 'exams/sitting practice/round/practiceFile practice/round/skippedOffers'),
     ...below('features/course/drills', 'playing/runningDrill scoring/replay scoring/results'),
-    ...below('features/course/labs', 'attempt/labFolder commands/handIn real/kafkaHome running/sandbox'),
-    ...below('features/operations', 'docker/copy servers/markedDirs'),
+    ...below('features/course/labs', 'attempt/labFolder attempt/operatorFiles commands/handIn'),
+    ...below('features/course/labs', 'real/kafkaHome running/sandbox'),
+    ...below('features/operations', 'docker/copy servers/brokerLogs servers/markedDirs'),
     ...below('features/waysIn', 'serve/servedPorts'),
     ...below('site', 'paste/tryCopy'),
     ...below('storage', 'locations/clusterPaths locations/userFolder sessions/foregroundNodes store/oldFile'),

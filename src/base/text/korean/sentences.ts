@@ -17,6 +17,7 @@ import { explainSentences } from './explain';
 import { fileErrorSentences } from './fileErrors';
 import { fileSentences } from './files';
 import { findingSentences } from './findings';
+import { harmSentences } from './harm';
 import { helpSentences } from './help';
 import { labSentences } from './lab';
 import { labQualitySentences } from './labQuality';
@@ -58,6 +59,7 @@ export const korean = {
   ...findingSentences,
   ...toolReasonSentences,
   ...slipSentences,
+  ...harmSentences,
   ...labSentences,
   ...learnSentences,
   ...practiceSentences,

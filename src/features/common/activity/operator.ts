@@ -18,6 +18,7 @@ export function operatorParts(folder: string): Partial<Activity> {
   return {
     ownFolder: folder,
     closedViews: { view: closedView, explain: closedView, picture: 'operator' },
-    refusalOf: (names) => ([names[0], names.join(' ')].some((each) => openCommands.includes(each!)) ? undefined : closedView),
+    refusalOf: (names) =>
+      [names[0], names.join(' ')].some((each) => openCommands.includes(each!)) ? undefined : closedView,
   };
 }

@@ -23,6 +23,7 @@ import {
   valueText,
 } from './pattern';
 import { type RealView, ValueUnavailable } from './realView';
+import { recordChecks } from './recordAspects';
 import { type CheckTarget, type EachPartition, parseSubject } from './subjects';
 
 /** Names a value of the cluster, such as "orders-0 leader". */
@@ -93,6 +94,12 @@ export function isBrokenForGood(view: StoredCluster, check: Check): boolean {
   const highest = Math.max(0, ...values.map(Number));
   const tooHigh: Pattern = { operator: 'at least', values: [String(highest + 1)] };
   return targetsOf(view, check).some((target) => hasMatchingValue(view, target, tooHigh));
+}
+
+/** Whether the check counts lost or missing records. Deleted records are neither. */
+export function countsLosses(check: Check): boolean {
+  const { lost, missing } = recordChecks.aspects;
+  return aspectOf(check) === lost || aspectOf(check) === missing;
 }
 
 /** Whether the condition of a hint is true. It may have a name that the learner has not created yet. */

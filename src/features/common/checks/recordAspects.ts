@@ -1,4 +1,5 @@
 import { toText } from '../../../base/bytes';
+import { partitionText } from '../../../base/protocol/topicPartition';
 import type { Phrase } from '../../../base/text/phrase';
 import type { Topic } from '../../../sim/model/cluster';
 import type { DeletedTopicLoss, LossEvent, RecordWithFate } from '../../../sim/model/ledger';
@@ -55,6 +56,8 @@ const isInLog = ({ fate, transaction, isMissingOnLeader }: RecordWithFate) =>
   (fate === 'waiting' && !isMissingOnLeader) ||
   fate === 'aborted' ||
   (fate === 'lost' && transaction === 'commit lost');
+
+const hasKey = ({ record }: RecordWithFate, key: string): boolean => record.key !== null && toText(record.key) === key;
 
 /** The word before "records" in the label of a check. */
 type RecordKind =
@@ -153,9 +156,17 @@ export const recordChecks: SubjectKind<RecordScope> = {
       onlyGrows: true,
       argument: 'required',
       label: (scope, key) => ['number of records{0} with the key {1}', scopePhrase(scope), key],
+      read: (view, scope, key) =>
+        countAspect('stored', (entry) => isInLog(entry) && hasKey(entry, key)).read(view, scope, ''),
+    },
+    'key-partitions': {
+      kind: 'number',
+      onlyGrows: true,
+      argument: 'required',
+      label: (scope, key) => ['number of partitions{0} with the key {1}', scopePhrase(scope), key],
       read: (view, scope, key) => {
-        const hasKey = ({ record }: RecordWithFate) => record.key !== null && toText(record.key) === key;
-        return countAspect('stored', (entry) => isInLog(entry) && hasKey(entry)).read(view, scope, '');
+        const withKey = [...writtenRecords(view, scope)].filter((entry) => isInLog(entry) && hasKey(entry, key));
+        return new Set(withKey.map(({ partition }) => partitionText(partition))).size;
       },
     },
     written: countAspect('written', () => true),

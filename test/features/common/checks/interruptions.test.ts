@@ -22,7 +22,7 @@ describe.each(['4.3-kraft', '2.8-zk'])('cluster interruptions on %s', (profile) 
     ['a crash of a follower', ['broker kill 3', 'clock advance 1m']],
     ['restarts in turn', ['broker stop 1', 'broker start 1', 'broker stop 2', 'broker start 2']],
   ])('%s is none', async (_, commands) => {
-    expect(await verdictAfter(profile, commands)).toMatch(/^✓/);
+    expect(await verdictAfter(profile, commands)).toBe('');
   });
 
   test.each([

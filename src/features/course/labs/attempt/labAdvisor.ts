@@ -6,6 +6,9 @@ import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { keepPreparedFiles } from '../../../../storage/files/preparedFiles';
 import { restoreCluster } from '../../../../storage/files/savedClusters';
 import { isBrokenForGood } from '../../../common/checks/check';
+import { allows, type Harm } from '../../../common/harm/harm';
+import { endedHarmSince, interruptionsSince } from '../../../common/harm/interruptions';
+import { lastingHarmSince } from '../../../common/harm/lastingHarm';
 import { commandsOf, type Lab, type Scenario, type Step } from '../format/lab';
 import { commandsBefore, restoreShell } from '../running/preparation';
 import { Sandbox, type SandboxHost, withShell } from '../running/sandbox';
@@ -13,11 +16,13 @@ import { ShellRefusal } from '../running/shellRefusal';
 import {
   clusterFingerprint,
   firstUnsolvableStepIn,
+  runAll,
   runAndListChanges,
   setupAndSolution,
   solutionOf,
 } from '../running/solutions';
 import type { LabFolder } from './labFolder';
+import { firstOffsetOfStep } from './stepStart';
 import { type Correction, StepTrial } from './stepTrial';
 
 /** Commands that run until the user ends them. */
@@ -35,6 +40,8 @@ type Problems = readonly (string | undefined)[] | undefined;
 
 /** After an error, the prompt and the page need these at each further line of the step. */
 let latestProblems: { readonly stepStart: string; readonly problems: Problems } | undefined;
+/** The verdict after a line and `lab check` both need the harm of the step's solutions. */
+let latestIntended: { readonly stepStart: string; readonly harms: readonly Harm[] | undefined } | undefined;
 
 /** The lab's solutions no longer work from the present state. `Correction` has a repair, if one was found. */
 export interface Stuck extends Partial<Correction> {
@@ -42,6 +49,8 @@ export interface Stuck extends Partial<Correction> {
   readonly step: number;
   /** The command that restores a state from which the solutions work. */
   readonly wayBack: string;
+  /** Set if the step's checks pass, but the learner has done lasting harm. */
+  readonly harms?: readonly Harm[];
 }
 
 /** Finds out whether a learner can still finish the lab. It runs the solutions on copies of the learner's cluster. */
@@ -71,6 +80,47 @@ export class LabAdvisor {
     const correction =
       restartStep === step ? await this.withStepTrial(folder, step, (trial) => trial.findCorrection()) : undefined;
     return { step: blocked.number, wayBack: this.wayBack(step, restartStep), ...correction };
+  }
+
+  /**
+   * The harm that the learner has done in this step, and that none of its solutions does. Empty if the lab does not ask
+   * for this rule, or if a solution cannot be tried.
+   */
+  async unintendedHarm(folder: LabFolder, step: Step, which: 'lasting' | 'ended'): Promise<readonly Harm[]> {
+    if (!this.lab.frontMatter.harmless) return [];
+    const harms = this.harmOfStep(folder, step, which === 'lasting' ? lastingHarmSince : endedHarmSince);
+    if (harms.length === 0) return [];
+    const path = folder.stepStartPath(step.number);
+    const stepStart = `${path} ${fileSystem().changeMark(path)}`;
+    if (latestIntended?.stepStart !== stepStart)
+      latestIntended = { stepStart, harms: await this.harmOfSolutions(path, step) };
+    const intended = latestIntended.harms;
+    return intended ? harms.filter((harm) => !intended.some((each) => allows(each, harm))) : [];
+  }
+
+  /** Whether or not it was intended. A topic that the lab never names is the learner's own. */
+  harmOfStep(folder: LabFolder, step: Step, search: typeof lastingHarmSince): readonly Harm[] {
+    if (!folder.hasStepStart(step.number)) return [];
+    const firstOffset = firstOffsetOfStep(this.host, folder.cluster, folder.stepStartPath(step.number));
+    const harms = this.host.withCluster(folder.cluster, (session) => session.read((view) => search(view, firstOffset)));
+    return harms.filter(({ topic }) => wordsInCommandsOf(this.lab).has(topic));
+  }
+
+  private harmOfSolutions(stepStart: string, step: Step): Promise<readonly Harm[] | undefined> {
+    return this.onCopy(stepStart, [step], this.commandsToStartOf(step), async (sandbox) => {
+      const firstOffset = sandbox.read((view) => view.past.nextOffset());
+      const restoreStart = sandbox.checkpoint('start');
+      const harms: Harm[] = [];
+      for (const solution of [solutionOf(step, this.scenario), ...step.otherSolutions]) {
+        restoreStart();
+        // A learner may wait for longer than the solution does.
+        await runAll(sandbox, [...solution, 'kafka-lab clock advance 10m']);
+        harms.push(
+          ...sandbox.read((view) => [...lastingHarmSince(view, firstOffset), ...interruptionsSince(view, firstOffset)]),
+        );
+      }
+      return harms;
+    });
   }
 
   /**
@@ -248,12 +298,16 @@ export class LabAdvisor {
   }
 }
 
+function wordsInCommandsOf(lab: Lab): ReadonlySet<string> {
+  return new Set(commandsOf(lab).flatMap((command) => command.split(/[^\w.-]+/)));
+}
+
 /**
  * Returns notes about names that the learner has probably mistyped, although Kafka reported no error. Kafka creates a
  * topic at its first use, and it accepts any name for a broker setting.
  */
 function typosIn(view: StoredCluster, lab: Lab): readonly Phrase[] {
-  const wordsInCommands = new Set(commandsOf(lab).flatMap((command) => command.split(/[^\w.-]+/)));
+  const wordsInCommands = wordsInCommandsOf(lab);
   const unknownTopics = view.topics().filter(({ name }) => !name.startsWith('__') && !wordsInCommands.has(name));
   const { broker, dynamicOnlyBroker } = catalogOf(view);
   const unknownSettings = view

@@ -236,15 +236,23 @@ export class LabAttempt {
     this.updateStep({ blockHints: [...(this.stepProgress.blockHints ?? []), blockNumberOf(this.step, block)] });
   }
 
-  /** Returns advice if the lab's solutions do not work from here, also not in the learner's own order. */
+  /** Returns advice after lasting harm, or if the lab's solutions fail from here, also in the learner's own order. */
   async findDeadEnd(): Promise<Stuck | undefined> {
     const { advisor, folder, step, passesAllChecks } = this;
+    const harm = passesAllChecks ? await this.findHarm() : undefined;
+    if (harm) return harm;
     const stuck = await advisor.findDeadEnd(folder, step, passesAllChecks);
-    if (!stuck || passesAllChecks) return stuck;
+    if (!stuck || passesAllChecks || this.lab.frontMatter.operator) return stuck;
     const commands = await StepCommands.of(this);
     const hasOwnOrder = commands.all.some(({ state }, at) => state === 'worked' && commands.skippedBefore(at));
     const pending = commands.pending.map(({ text }) => text);
     return hasOwnOrder && (await advisor.canFinishWith(folder, step, pending)) ? undefined : stuck;
+  }
+
+  /** Call it only if the step's checks pass, because it may run the step's solutions. */
+  async findHarm(): Promise<Stuck | undefined> {
+    const harms = await this.advisor.unintendedHarm(this.folder, this.step, 'lasting');
+    return harms.length > 0 ? { step: this.step.number, wayBack: 'kafka-lab lab reset', harms } : undefined;
   }
 
   evaluate(checks: readonly Check[]): readonly CheckResult[] {

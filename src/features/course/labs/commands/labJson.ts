@@ -1,7 +1,9 @@
 import { printEnvelope } from '../../../../base/text/envelope';
+import { english } from '../../../../base/text/phrase';
 import { operatorFolderOf } from '../../../../storage/locations/operatorFolder';
 import { checkResultJson } from '../../../common/checks/check';
 import type { CliContext } from '../../../common/command/context';
+import { type Harm, harmMessage, isFinal } from '../../../common/harm/harm';
 import { isStillHidden } from '../attempt/hiddenBlocks';
 import type { LabAttempt, StepResult } from '../attempt/labAttempt';
 import { outcomeOf } from '../attempt/score';
@@ -41,7 +43,7 @@ export function printLabJson(context: CliContext, attempt: LabAttempt, result?: 
     },
     ...(result && {
       checks: result.checkResults.map(checkResultJson),
-      stuck: result.stuck ?? null,
+      stuck: result.stuck ? { ...result.stuck, harms: result.stuck.harms?.map(harmJson) } : null,
       answers: result.answerResults.map(({ givenAnswer, isRight, rightAnswer }) => ({
         said: givenAnswer,
         isRight,
@@ -49,6 +51,11 @@ export function printLabJson(context: CliContext, attempt: LabAttempt, result?: 
       })),
     }),
   });
+}
+
+function harmJson(harm: Harm): object {
+  const { kind, topic, repair } = harm;
+  return { kind, topic, says: english(harmMessage(harm)), isFinalInKafka: isFinal(harm), repair: repair ?? null };
 }
 
 /** The prose of a lab's parts, as Markdown. */

@@ -89,6 +89,7 @@ export function check(context: CliContext, { format }: FormatOption): Promise<vo
     if (format === 'json') printLabJson(context, attempt, result);
     else {
       if (result.isDone) printer.printLeftOut(leftOut);
+      if (result.isDone) await printer.printEndedHarm(attempt.step);
       printer.printChecks(result);
       if (result.isDone && !result.isLastStep && !printer.isBesideGuide)
         printer.print('', ['Go on: kafka-lab lab next']);

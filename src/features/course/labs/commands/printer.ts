@@ -6,7 +6,7 @@ import { markdownLines } from '../../../../base/text/markdownLines';
 import type { Paint } from '../../../../base/text/paint';
 import type { Phrase, Translator } from '../../../../base/text/phrase';
 import { fittedOutput } from '../../../../base/text/tabs';
-import { type CheckResult, checkResultPhrase, checkResultText } from '../../../common/checks/check';
+import { type CheckResult, checkResultPhrase, checkResultText, countsLosses } from '../../../common/checks/check';
 import type { CliContext } from '../../../common/command/context';
 import { isBesideGuide } from '../../../common/command/guide';
 import { warnOfLoss } from '../../../common/command/lossWarning';
@@ -14,6 +14,8 @@ import { keepsOldText } from '../../../common/command/oldText';
 import { forLearner } from '../../../common/command/promptWords';
 import { isAtCoursePrompt } from '../../../common/command/shellOffer';
 import { ShownCommands } from '../../../common/command/shownCommands';
+import { type Harm, harmMessage, isFinal } from '../../../common/harm/harm';
+import { lastingHarmSince } from '../../../common/harm/lastingHarm';
 import { type AnswerResult, isGuess, isPrediction, isRightChoice } from '../attempt/answers';
 import { isStillHidden } from '../attempt/hiddenBlocks';
 import type { Stuck } from '../attempt/labAdvisor';
@@ -186,13 +188,14 @@ export class LabPrinter {
     );
     // If a topic is missing, several checks give the same line. Print it once.
     for (const line of new Set(lines)) this.print(...wrapLine(line, this.columns));
+    if (!stuck?.harms) this.printDeletionBeside(checkResults, step);
     // Otherwise the lab's solution still works, and a loss is its lesson.
-    if (stuck && !stuck.repair) warnOfLoss(this.context, shownResults.map(textOf));
+    if (stuck && !stuck.repair && !stuck.harms) warnOfLoss(this.context, shownResults.map(textOf));
     if (isDone && this.isBesideGuide && step === attempt.step)
       return this.print(paint.good(translate(['Step {0} is done.', step.number])));
     if (!isDone) {
       this.printTypoWarnings();
-      if (stuck && checkResults.every(({ passed }) => passed))
+      if (stuck && !stuck.harms && checkResults.every(({ passed }) => passed))
         this.print(['All checks pass, but step {0} would not work with the cluster as it is now.', stuck.step]);
       if (stuck) this.printRecovery(stuck);
       else this.print(['The step is not done yet. Stuck? kafka-lab lab hint']);
@@ -261,7 +264,8 @@ export class LabPrinter {
    * Prints advice if the step's solution no longer works. The learner's command `mistake` broke the solution. The
    * command `repair` makes it work again, and `remaining` then finishes the step. `wayBack` returns to a working state.
    */
-  printRecovery({ mistake, repair, remaining = [], wayBack }: Stuck): void {
+  printRecovery({ mistake, repair, remaining = [], wayBack, harms }: Stuck): void {
+    if (harms) return this.printHarm(harms, wayBack);
     if (mayBeOwnWay(this.attempt))
       return this.printCommands(
         ['Your way may work too. If you prefer the way of the solution, first run:'],
@@ -284,6 +288,41 @@ export class LabPrinter {
     const advised = remaining.map((text) => ({ text, isHidden: this.hidesCommands && !shown.includes(text) }));
     if (this.mayShowSolution) this.printCommands(['Then finish the step:'], advised);
     this.print(['Or start the step again: {0}', wayBack]);
+  }
+
+  /** Names the worst harm, because the others often follow from it. */
+  private printHarm(harms: readonly Harm[], wayBack: string): void {
+    const harm = harms[0]!;
+    this.printMistake(['The checks pass, but {0}', harmMessage(harm)], undefined);
+    if (isFinal(harm))
+      return this.printSentence(
+        this.translate(['Real Kafka has no way back from that. Here you can start the step again: {0}', wayBack]),
+      );
+    if (harm.repair) this.printCommands(['To go on, run:'], [harm.repair]);
+    else if (harm.kind === 'fewer-replicas') this.print(['Add the replicas again, with kafka-reassign-partitions.']);
+    else this.print(['Restore the old value.']);
+    return this.print(['Or start the step again: {0}', wayBack]);
+  }
+
+  /** A lab is a place to try things, so harm that has ended gets only one sentence, and only on a terminal. */
+  async printEndedHarm(step: Step): Promise<void> {
+    const { advisor, folder } = this.attempt;
+    const [harm] = keepsOldText(this.context) ? [] : await advisor.unintendedHarm(folder, step, 'ended');
+    if (harm)
+      this.printSentence(this.translate(['In production, users would have noticed that {0}', harmMessage(harm)]));
+  }
+
+  /** A check of lost records does not count deleted ones, so its tick could mislead. */
+  private printDeletionBeside(results: readonly CheckResult[], step: Step): void {
+    const { advisor, folder } = this.attempt;
+    const passedTexts = results.filter(({ passed }) => passed).map(({ check }) => check);
+    const hasTick = step.checks.some((check) => countsLosses(check) && passedTexts.includes(check.text));
+    if (!hasTick || keepsOldText(this.context) || step !== this.attempt.step) return;
+    const deletion = advisor
+      .harmOfStep(folder, step, lastingHarmSince)
+      .find((harm) => isFinal(harm) && harm.kind !== 'records-lost');
+    if (deletion)
+      this.printSentence(this.translate(['Deleted records do not count as lost, but {0}', harmMessage(deletion)]));
   }
 
   protected get hidesCommands(): boolean {

@@ -7,6 +7,7 @@ import { printerFor } from './screenPrinter';
 export async function printRemark(context: CliContext, attempt: LabAttempt, verdict: Verdict): Promise<void> {
   const printer = await printerFor(context, attempt);
   if (verdict.kind === 'unfinished') printer.printUnfinished(verdict.failedCheck);
+  if (verdict.kind === 'harmful') printer.printRecovery(verdict.stuck);
   // The page's guide marks the next command, and shows the question.
   if (verdict.kind === 'commandsRemain' && !printer.isBesideGuide) {
     const hasNewText = verdict.nextBlock && printer.printPortionAt(verdict.nextBlock);

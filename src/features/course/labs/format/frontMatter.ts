@@ -76,6 +76,7 @@ export const labFields: Fields<FrontMatter> = {
   combined: yesOrNo(false),
   reasons: yesOrNo(true),
   operator: yesOrNo(false),
+  harmless: yesOrNo(false),
   seed: field(['a whole number'], wholeNumber(0, Number.MAX_SAFE_INTEGER), 7),
   clock: field(
     ['{0} or {1}', 'manual', 'script'],

@@ -20,6 +20,8 @@ export interface FrontMatter {
   readonly reasons: boolean;
   /** The learner has only what an operator has: Kafka's scripts, and a folder with the brokers' files and logs. */
   readonly operator: boolean;
+  /** A step stays open after lasting harm that none of its solutions does. */
+  readonly harmless: boolean;
   readonly seed: number;
   /** With 'script', `sleep` moves the cluster's clock. */
   readonly clock: 'manual' | 'script';
@@ -113,6 +115,8 @@ export interface Step {
   readonly hints: readonly Hint[];
   /** The section "Solution". Undefined if there is none: then the console blocks in `parts` are the solution. */
   readonly solution: readonly Part[] | undefined;
+  /** The commands of other right ways, if the step leaves a real choice. Their harm is allowed too. */
+  readonly otherSolutions: readonly (readonly string[])[];
   /** Commands that run when the step begins. */
   readonly setup: readonly string[];
   /** What to watch in the picture, as Markdown. Only the page shows it, also while a question is open. */
@@ -206,6 +210,7 @@ export function commandsOf(lab: Lab): readonly string[] {
       ...step.setup,
       ...inParts(step.parts),
       ...inParts(step.solution ?? []),
+      ...step.otherSolutions.flat(),
       ...step.hints.flatMap((hint) => [...inParts(hint.parts), ...hint.triggerCommands]),
       ...inParts(step.shownWhenDone),
     ]),

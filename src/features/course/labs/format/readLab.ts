@@ -96,7 +96,9 @@ class LabParser {
   }
 
   step({ line, pieces }: Section, number: number, title: string): Step {
-    const { before, sections } = splitSections(pieces, 3);
+    const otherSolutions = fencesOf(pieces, 'other-solution').map(({ fence }) => commandsOfFence(fence));
+    const visiblePieces = pieces.filter((piece) => !isFenceOf(piece, 'other-solution'));
+    const { before, sections } = splitSections(visiblePieces, 3);
     const questions = sections.filter((section) => section.heading === 'Question');
     const hints: Hint[] = [];
     let solution: readonly Part[] | undefined;
@@ -122,7 +124,20 @@ class LabParser {
     if (consoleGroupsOf(watchParts).length > 0)
       this.report(watchPieces[0]!.line, ['"### Watch" takes only text. Put the commands before it']);
     const watch = watchParts[0]?.kind === 'prose' ? watchParts[0].markdown.trim() : undefined;
-    return { number, title, line, parts, checks, goals, hints, solution, setup, watch, shownWhenDone: after };
+    return {
+      number,
+      title,
+      line,
+      parts,
+      checks,
+      goals,
+      hints,
+      solution,
+      otherSolutions,
+      setup,
+      watch,
+      shownWhenDone: after,
+    };
   }
 
   /**
@@ -283,7 +298,7 @@ function fencesOf(pieces: readonly MarkdownBlock[], name: string): readonly { fe
   return pieces.flatMap((piece) => (isFenceOf(piece, name) ? [{ fence: fenceOf(piece)!, line: piece.line }] : []));
 }
 
-/** The commands of a `setup` or `when` block. The prompt `$ ` is optional there. */
+/** The commands of a `setup`, `when` or `other-solution` block. The prompt `$ ` is optional there. */
 function commandsOfFence(fence: Fence): readonly string[] {
   return /^\$ /m.test(fence.text)
     ? parseConsoleEntries(fence.text).map(({ command }) => command)

@@ -15,6 +15,7 @@ import {
 import { unfinishedCommandProblem } from '../format/unfinishedCommand';
 import { commandLinesOf, differencesOf, differingLines, runBlock, showsOutputOfVariant } from './runBlocks';
 import { Sandbox, type SandboxHost } from './sandbox';
+import { failedCheck } from './solutions';
 
 /** They get the path of the cluster's file after each step, so that tests can examine these clusters. */
 export const stepListeners = new Set<(step: { readonly path: string; readonly step: number }) => void>();
@@ -121,6 +122,7 @@ class LabRun {
       if (query && sandbox.read((view) => queryValue(view, query)) === undefined)
         this.report(step.line, ['after this step there is no answer to "{0}"', query.text]);
     await this.triggerHints(step, restoreStart);
+    await this.tryOtherSolutions(step, restoreStart);
     for (const block of blocksIn(step.shownWhenDone, scenario)) await this.checkBlock(block, []);
     for (const listener of stepListeners) listener({ path: sandbox.cluster, step: step.number, ...scenario });
   }
@@ -143,6 +145,24 @@ class LabRun {
           'the condition of a hint is never met: "{0}": {1}',
           result.check,
           checkResultPhrase(result),
+        ]);
+    }
+    restoreEnd();
+  }
+
+  private async tryOtherSolutions(step: Step, restoreStart: () => void): Promise<void> {
+    const { sandbox } = this;
+    if (step.otherSolutions.length === 0) return;
+    const restoreEnd = sandbox.checkpoint('end');
+    for (const commands of step.otherSolutions) {
+      restoreStart();
+      await this.runWithoutComparing(commands, step.line);
+      const failed = failedCheck(sandbox, step);
+      if (failed)
+        this.report(step.line, [
+          'after another solution a check fails: "{0}": {1}',
+          failed.check,
+          checkResultPhrase(failed),
         ]);
     }
     restoreEnd();

@@ -23,6 +23,7 @@ export type Verdict =
       readonly nextBlock: ConsoleGroup | undefined;
     }
   | { readonly kind: 'unfinished'; readonly failedCheck: CheckResult }
+  | { readonly kind: 'harmful'; readonly stuck: Stuck }
   | Remark;
 
 const nothing: Verdict = { kind: 'nothing' };
@@ -42,7 +43,7 @@ export class LineJudge {
     const runs = commands.runs.slice(start.runCount);
     const matches = commands.matches.filter(({ run }) => runs.includes(run));
     const line: JudgedLine = { text, before: start, after, commands, runs, matches };
-    if (isDone(attempt, line)) return { kind: 'done' };
+    if (isDone(attempt, line)) return verdictOnGoal(attempt, line);
     if (start !== before || /^kafka-lab (?:lab|undo)\b/.test(text)) return nothing;
     if (this.stuckAt === before.position && (after.position === before.position || (await deadEndOf(attempt)))) {
       this.stuckAt = after.position;
@@ -71,6 +72,15 @@ export class LineJudge {
     if (miss) return remarkOnMiss(attempt, line, miss);
     return remarkOnTypo(attempt, line) ?? remarkOnValue(attempt, line);
   }
+}
+
+/** A line that changes nothing, such as a look, does not repeat the verdict on a harm. */
+async function verdictOnGoal(attempt: LabAttempt, { before, after, text }: JudgedLine): Promise<Verdict> {
+  const stuck = await attempt.findHarm();
+  if (!stuck) return { kind: 'done' };
+  const isKnown =
+    text.startsWith('kafka-lab lab') || (before.position === after.position && attempt.step.solution !== undefined);
+  return isKnown ? nothing : { kind: 'harmful', stuck };
 }
 
 const passes = ({ checks }: StepMoment): boolean => checks.every(({ passed }) => passed);

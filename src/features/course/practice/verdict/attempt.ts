@@ -1,10 +1,11 @@
 import type { History } from '../../../../sim/model/history';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { evaluateCheck } from '../../../common/checks/check';
+import { uncleanElection } from '../../../common/harm/protections';
 import type { Exercise } from '../format/exercise';
 import { type Change, changesBetween, type Facts, factsOf } from './facts';
 import { type Condition, conditionOf, Goal } from './goal';
-import { isThrottle, type TopicSetting, topicSettingOf, uncleanElection } from './settings';
+import { isThrottle, type TopicSetting, topicSettingOf } from './settings';
 
 /** `care` may stay. A `detour` is no miss either, but the learner must take it back. */
 type Rating = 'asked' | 'care' | 'detour' | 'miss';

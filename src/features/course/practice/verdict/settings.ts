@@ -1,9 +1,8 @@
 import { topicConfigDescriber } from '../../../../sim/cluster/configs/describeTopicConfigs';
 import { brokerConfigState, catalogOf, firstLiveBroker } from '../../../../sim/cluster/nodeConfigs';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { limitOf, weakens } from '../../../common/harm/protections';
 import type { Change } from './facts';
-
-export const uncleanElection = 'unclean.leader.election.enable';
 
 /** A change of the value that applies to a topic, which is that of the brokers if the topic has none. */
 export interface TopicSetting {
@@ -26,17 +25,13 @@ export function topicSettingOf(view: StoredCluster, { name, before, after }: Cha
     topic,
     setting,
     isSame: old === now,
-    isLessSafe: old !== now && isLessSafe(setting, old, now, smallestIsr),
+    isLessSafe: old !== now && (weakens(setting, old, now) || refusesMore(setting, old, now, smallestIsr)),
   };
 }
 
-const limitOf = (value: string): number => (Number(value) < 0 ? Number.POSITIVE_INFINITY : Number(value));
-
-function isLessSafe(setting: string, old: string, now: string, smallestIsr: number): boolean {
-  if (setting === uncleanElection) return now.toLowerCase() === 'true';
-  if (setting === 'min.insync.replicas') return Number(now) < Number(old) || Number(now) > smallestIsr;
-  if (setting === 'cleanup.policy') return now.split(',').some((policy) => !old.includes(policy.trim()));
-  return /retention\.(?:ms|bytes)$|^max\.message\.bytes$/.test(setting) && limitOf(now) < limitOf(old);
+function refusesMore(setting: string, old: string, now: string, smallestIsr: number): boolean {
+  if (setting === 'min.insync.replicas') return Number(now) > smallestIsr;
+  return setting === 'max.message.bytes' && limitOf(now) < limitOf(old);
 }
 
 export const isThrottle = ({ name }: Change): boolean =>

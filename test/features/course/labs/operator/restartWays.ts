@@ -10,7 +10,8 @@ const minimum = (value) =>
   );
 const restart = (id) => [edit(id), mend(id), stop(id), start(id)];
 const failedRestart = (id) => [edit(id), stop(id), start(id)];
-const awaitIsr = `for try in $(seq 20); do [ -z "$(kafka-topics ${server} --describe --under-replicated-partitions)" ] && break; sleep 5; done`;
+const look = `kafka-topics ${server} --describe --under-replicated-partitions`;
+const awaitIsr = `for try in $(seq 20); do [ -z "$(${look})" ] && break; sleep 5; done`;
 const elect = `kafka-leader-election ${server} --election-type preferred --all-topic-partitions`;
 
 /** Ways through the last step of lab 45. */
