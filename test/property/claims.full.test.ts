@@ -10,7 +10,6 @@ import { uncleanElection, type Walk, walkOf } from './claims/walks';
 const longCount = 400;
 /** KAFKA_LAB_SEED=n KAFKA_LAB_WALKS=1 repeats walk n. */
 const count = Number(process.env.KAFKA_LAB_WALKS ?? (isLong ? longCount : 0));
-const firstNumber = seed ?? Math.floor(Math.random() * 1e9);
 /**
  * The short run has few walks that meet many kinds. Walk 8 fails if records are matched without their epochs, walk 18
  * if the disks of another partition are shown, and walk 3760 if acks=1 is offered while a broker names an old leader.
@@ -18,7 +17,7 @@ const firstNumber = seed ?? Math.floor(Math.random() * 1e9);
  */
 const numbers =
   count > 0
-    ? Array.from({ length: count }, (_, index) => firstNumber + index)
+    ? Array.from({ length: count }, (_, index) => seed + index)
     : [7, 8, 9, 10, 11, 12, 13, 15, 16, 18, 3760, 100138576];
 
 /** The lines of a walk with its false claims. Empty if all claims are true. */
@@ -35,9 +34,7 @@ test('what explain, status, assert and the ledger say is true in random clusters
   const verdicts = new Verdicts();
   const findings: string[] = [];
   for (const number of numbers) findings.push(...(await findingsOf(walkOf(number), verdicts)));
-  printFigure(
-    `${count} walks from number ${firstNumber} tested ${JSON.stringify(Object.fromEntries(verdicts.tested))}`,
-  );
+  printFigure(`${count} walks from number ${seed} tested ${JSON.stringify(Object.fromEntries(verdicts.tested))}`);
   printFigure(`claims that no trial could decide: ${JSON.stringify(Object.fromEntries(verdicts.skipped))}`);
   expect(findings.join('\n')).toBe('');
   if (count === 0) expect(verdicts.untested(['common'])).toEqual([]);

@@ -15,7 +15,6 @@ import { type Way, ways } from './confined/ways';
 // Labs, drills, links and hand-ins run in the built program under strace. They may start no program, open no socket
 // and touch no file of the user. KAFKA_LAB_RELEASE names another built checkout to test.
 
-const usedSeed = seed ?? Math.floor(Math.random() * 2 ** 31);
 const timeoutMs = isLong ? 3_600_000 : 300_000;
 /** A refusal ends a lab only after the line. So a line has many attempts. */
 const attemptsInLine = 60;
@@ -93,16 +92,16 @@ function allAttempts(): readonly string[] {
   ]);
 }
 
-describe.skipIf(!canTrace())(`with the seed ${usedSeed}`, { timeout: timeoutMs }, () => {
+describe.skipIf(!canTrace())(`with the seed ${seed}`, { timeout: timeoutMs }, () => {
   beforeAll(async () => {
     computer = new Computer();
-    generator = new Generator(computer, usedSeed);
+    generator = new Generator(computer, seed);
     own = await ownCommands();
     tools = kafkaTools();
   });
   afterAll(() => {
     computer.remove();
-    printFigure(`confined: ${totals.attempts} attempts in ${totals.processes} traced commands, seed ${usedSeed}`);
+    printFigure(`confined: ${totals.attempts} attempts in ${totals.processes} traced commands, seed ${seed}`);
   });
 
   test('the generator knows the commands of each kind', () => {

@@ -4,12 +4,14 @@ import { tablesThatDifferFromReplay } from '../../src/storage/store/rebuild';
 import { isLong } from '../long';
 // biome-ignore lint/correctness/noUnresolvedImports: Biome does not see the exports of CommonJS.
 import { peakMegabytes } from '../process/peakMemory.cjs';
+import { seed as runSeed } from '../seed';
 import { expectWithinTimeLimit } from '../soon';
 import { testedProfiles } from '../testedProfiles';
 import { createSampleData, oddCommand, optionsOf, runHere, seededRandom } from './oddArguments';
 import { withCluster } from './walk';
 
 const clusters = isLong ? 25 : 4;
+const firstSeed = isLong ? runSeed : 0;
 const commandsPerCluster = 40;
 
 /** Maximum processor time of a command, ms. Most take a few milliseconds. */
@@ -22,7 +24,7 @@ const internalErrorText =
 
 describe.each(testedProfiles)('%s', (profile) => {
   test('for random arguments a tool ends in time with its own message, and the cluster stays consistent', async () => {
-    for (let seed = 0; seed < clusters; seed++) {
+    for (let seed = firstSeed; seed < firstSeed + clusters; seed++) {
       await withCluster({ profile, brokers: 3, seed }, async (session) => {
         await createSampleData(session);
         const options = await optionsOf(session);

@@ -76,10 +76,10 @@ const recordOptions = ['--payload-file'];
 export class Planter {
   /** How many of the commands have succeeded. */
   successes = 0;
-  private count = seed ?? 0;
+  private count = seed;
 
-  private calls = seed ?? 0;
-  private encodingTurn = seed ?? 0;
+  private calls = seed;
+  private encodingTurn = seed;
 
   /** @param stride only every n-th command runs */
   constructor(

@@ -80,6 +80,10 @@ async function judgeScript(terminal: Terminal, script: Script) {
   }
 }
 
+test('each draw is another one', () => {
+  expect(new Set([1, 2, 3].map(() => draw(fc.integer()))).size).toBe(3);
+});
+
 const usage = 'option\n'.repeat(22);
 test.each([
   ['missing word', 1, `Missing topic\n${usage}`, undefined],
@@ -111,9 +115,10 @@ test('each slip gets an answer, and a right command gets none', { timeout: 3_600
     expect(testedShapes.size - before, source.name).toBeGreaterThan(5);
   }
   if (flaws.length > 0) console.log(flaws.sort().join('\n'));
-  console.log(`figure: ${flaws.length} flaws after ${testedKinds.length} slips in ${testedShapes.size} right commands`);
+  const slips = `${testedKinds.length} slips in ${testedShapes.size} right commands`;
+  console.log(`figure: ${flaws.length} flaws after ${slips}, seed ${seed}`);
   expect.soft(new Set(testedKinds).size, 'kinds of damage').toBeGreaterThanOrEqual(isLong ? 10 : 8);
-  expect(flaws.length, 'the flaws that are listed above').toBe(0);
+  expect(flaws.length, `the flaws that are listed above, with KAFKA_LAB_SEED=${seed}`).toBe(0);
 });
 
 test.each(isLong ? ['2.8-zk', '3.9-kraft', '4.3-kraft'] : ['4.3-kraft'])(

@@ -4,7 +4,7 @@ import { profiles } from '../../src/base/profiles/profiles';
 import { isHealthy } from '../../src/features/advice/tolerance/model/shape';
 import { cellFor, createOrders } from '../features/advice/tolerance/numbers';
 import { isLong, printFigure } from '../long';
-import { seed } from '../seed';
+import { seed as walkSeed } from '../seed';
 import { mayFail } from '../uncheckedFailures';
 import { Console } from './console';
 import { findAccident, findUncoveredState, reachedBySearch } from './toleranceCoverage';
@@ -16,7 +16,6 @@ beforeEach(() => {
 afterEach(() => console.remove());
 
 const timeoutMs = isLong ? 3_600_000 : undefined;
-const walkSeed = seed ?? Date.now();
 const minIsr2 = ['min.insync.replicas=2'];
 
 describe('the search reaches each state of the simulator with as many failures', () => {

@@ -238,11 +238,11 @@ describe.each(Object.entries(clusters))('each failure of a tool names a planted 
 
   test('after one fault', { timeout: 1_800_000 }, async () => {
     const all = faults.flatMap((each) => waits.map((wait) => [[each], wait] as const));
-    expect(await flawsIn(options, isLong ? all : sample(1, 4))).toEqual([]);
+    expect(await flawsIn(options, isLong ? all : sample(1, 4)), `KAFKA_LAB_SEED=${seed}`).toEqual([]);
   });
 
   test('after two faults', { timeout: 1_800_000 }, async () => {
-    expect(await flawsIn(options, sample(2, isLong ? 80 : 4))).toEqual([]);
+    expect(await flawsIn(options, sample(2, isLong ? 80 : 4)), `KAFKA_LAB_SEED=${seed}`).toEqual([]);
   });
 });
 

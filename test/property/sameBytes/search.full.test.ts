@@ -16,7 +16,6 @@ const count = Number(process.env.KAFKA_LAB_SCRIPTS ?? (isLong ? 300 : 2));
 const build = resolve(process.env.KAFKA_LAB_RELEASE ?? projectFolder);
 const { createCluster } = createRequire(join(build, 'package.json'))('kafka-lab');
 const kafkaLab = shellText([process.execPath, join(build, 'bin', 'kafka-lab.cjs')]);
-const usedSeed = seed ?? Date.now();
 
 const shells = {
   'kafka-lab shell': `${kafkaLab} shell lab.sh`,
@@ -47,9 +46,9 @@ function inRealShell(script: string, line: string, NODE_OPTIONS: string): Answer
   return sandbox.shell(`${init}; ${line}`, { NODE_OPTIONS, LC_ALL: 'C', TMPDIR: sandbox.folder });
 }
 
-const scripts = fc.sample(labScripts, { numRuns: count, seed: usedSeed, unbiased: true });
+const scripts = fc.sample(labScripts, { numRuns: count, seed, unbiased: true });
 
-test.each(scripts)(`script %# of seed ${usedSeed} gives the same bytes in each shell`, async (script) => {
+test.each(scripts)(`script %# of seed ${seed} gives the same bytes in each shell`, async (script) => {
   const expected = await inOwnShell(script);
   expect(expected, script).toMatchObject({ stdout: expect.not.stringMatching(note), stderr: '', exitCode: 0 });
   for (const [shell, line] of Object.entries(shells))
