@@ -1,8 +1,9 @@
 import type { Command } from 'commander';
 import { nearestWord } from '../base/text/nearestWord';
+import { areExactOpposites } from '../base/text/opposites';
 import type { CliContext } from '../features/common/command/context';
 import { worksNow } from '../features/course/exams/worksNow';
-import { meanings, meaningsAlone } from './meanings';
+import { endings, meanings, meaningsAlone } from './meanings';
 import { subcommand, suggestCommands, toolLine, verbLines } from './suggestions';
 
 /** A word that is no command, with the command before it and the words after it. */
@@ -62,9 +63,22 @@ function byMeaning(typed: UnknownCommand, context: CliContext): readonly (readon
       : verbLines(program, name, [...words, ...values]);
   };
   const isAlone = parent === program && rest.length === 0;
-  return [...(isAlone ? meaningsAlone : []), ...(meanings[parent.name()] ?? [])]
+  const rows = [...(isAlone ? meaningsAlone : []), ...(meanings[parent.name()] ?? [])]
     .filter(([words]) => words.split(' ').includes(word.toLowerCase()))
-    .map(([, ...commands]) => commands.flatMap(linesOf));
+    .map(([, ...commands]) => commands);
+  return (rows.length > 0 ? rows : byOpposite(typed)).map((commands) => commands.flatMap(linesOf));
+}
+
+/** For a word such as "uncut", the commands that end what its opposite causes. */
+function byOpposite({ parent, word }: UnknownCommand): readonly (readonly string[])[] {
+  const own = parent.commands.map((each) => [each.name(), `${parent.name()} ${each.name()}`] as const);
+  const causes = [...own, ...(meanings[parent.name()] ?? [])]
+    .filter(([words, command = '']) => {
+      const [, verb = ''] = command.split(' ');
+      return [verb, ...words.split(' ')].some((each) => areExactOpposites(word, each));
+    })
+    .map(([, command = '']) => command);
+  return endings.filter(([command]) => causes.some((each) => command.test(each))).map(([, ...commands]) => commands);
 }
 
 /** Shortens "5 minutes". A plain number counts seconds, as for `sleep`. */

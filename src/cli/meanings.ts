@@ -41,6 +41,17 @@ const ofNode = (kind: string): readonly Meaning[] => [
   [healWords, `${kind} start`, 'fault clear'],
 ];
 
+/** The commands that end what another one has caused. The opposite of its word leads here, such as "uncut". */
+export const endings: readonly (readonly [command: RegExp, ...endings: string[]])[] = [
+  [/^fault (?:cut|delay|slow-follower|lose-ack|fill-disk)$/, 'fault clear'],
+  [/^fault pause$/, 'fault resume'],
+  [/^fault power-off/, 'broker start', 'controller start'],
+  [/^broker (?:stop|kill)$/, 'broker start'],
+  [/^controller (?:stop|kill)$/, 'controller start'],
+  [/^zookeeper (?:stop|kill)$/, 'zookeeper start'],
+  [/^clock manual$/, 'clock live'],
+];
+
 /** Directly after `kafka-lab` and without an argument, these words are about the whole cluster. */
 export const meaningsAlone: readonly Meaning[] = [
   ['start begin', 'learn', 'init', 'broker start'],

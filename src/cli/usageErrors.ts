@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import type { Sentence } from '../base/text/korean/sentences';
+import { areOpposites } from '../base/text/nearestWord';
 import type { Phrase } from '../base/text/phrase';
 import type { CliContext } from '../features/common/command/context';
 import { worksNow } from '../features/course/exams/worksNow';
@@ -46,7 +47,7 @@ export function usageError(text: string, program: Command, context: CliContext):
   const [, kind, word = '', similar] =
     /^unknown (command|option) '(.*)'(?:\n\(Did you mean (?:one of )?(.*)\?\))?$/.exec(message) ?? [];
   if (kind === undefined) return message;
-  const similarNames = similar?.split(', ') ?? [];
+  const similarNames = similar?.split(', ').filter((name) => !areOpposites(word, name)) ?? [];
   if (kind === 'option') return withSuggestions(["unknown option '{0}'", word], similarNames);
   const problem: Phrase = ["unknown command '{0}'", word];
   const parent = program.commands.find((command) => command.name() === argv[0]);

@@ -1,4 +1,5 @@
-import { differentLetters } from '../../../base/text/nearestWord';
+import { areOpposites } from '../../../base/text/nearestWord';
+import { lettersOf } from '../../../base/text/opposites';
 import type { Words } from './call';
 import { unitInName } from './units';
 
@@ -19,32 +20,10 @@ export const certain = (words: Words): Correction => ({ words, certainty: 'certa
 export const guessed = (words: Words): Correction => ({ words, certainty: 'guess' });
 export const withGuessedObject = (words: Words): Correction => ({ words, certainty: 'guessed-object' });
 
-const opposites = [
-  ['un', ''],
-  ['no', ''],
-  ['not', ''],
-  ['disable', 'enable'],
-  ['exclude', 'include'],
-  ['min', 'max'],
-  ['before', 'after'],
-  ['under', 'over'],
-] as const;
-
-const lettersOf = (name: string): string => name.toLowerCase().replaceAll(/[-._]/g, '');
-
-/** Such as clean and unclean. */
-function areOpposites(one: string, other: string): boolean {
-  const isNearerIfTurned = (name: string, target: string) =>
-    opposites.some(
-      ([part, opposite]) => differentLetters(name.replace(part, opposite), target) + 1 < differentLetters(name, target),
-    );
-  return isNearerIfTurned(one, other) || isNearerIfTurned(other, one);
-}
-
 /** How surely a typed name means a known one. Undefined if it means the opposite, or has another unit. */
 export function certaintyOfName(typed: string, known: string): Certainty | undefined {
   if (lettersOf(typed) === lettersOf(known)) return 'certain';
-  if (unitInName(typed) !== unitInName(known) || areOpposites(lettersOf(typed), lettersOf(known))) return undefined;
+  if (unitInName(typed) !== unitInName(known) || areOpposites(typed, known)) return undefined;
   return 'guess';
 }
 

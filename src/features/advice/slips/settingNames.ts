@@ -1,7 +1,7 @@
 import { configCatalog } from '../../../base/profiles/configs/configCatalog';
 import type { Profile } from '../../../base/profiles/profile';
 import { profiles } from '../../../base/profiles/profiles';
-import { nearestWord } from '../../../base/text/nearestWord';
+import { nearestSpelling } from '../../../base/text/nearestWord';
 import type { Phrase } from '../../../base/text/phrase';
 import { formatterPropertyNames } from '../../../kafka/tools/console-consumer/formatter';
 import { readerPropertyNames } from '../../../kafka/tools/console-producer/lineReader';
@@ -73,7 +73,7 @@ export function settingNameSlip(call: Call, setting: TypedSetting, situation: Si
   if (known.includes(name)) return undefined;
   if (level === 'other-entity') {
     // Each logger and each mechanism of SCRAM is a name here too.
-    const nearest = situation.hasFailed && !name.startsWith('SCRAM') ? nearestWord(name, known) : undefined;
+    const nearest = situation.hasFailed && !name.startsWith('SCRAM') ? nearestSpelling(name, known) : undefined;
     return nearest ? nearNameSlip(['{0} is no setting of {1}.', name, [owners[level]]], setting, nearest) : undefined;
   }
   const effect = level === 'topic' ? undefined : 'ignored';
@@ -96,11 +96,13 @@ export function settingNameSlip(call: Call, setting: TypedSetting, situation: Si
   if (owner) return { text: fact, effect };
   if (Object.values(profiles).some((profile) => namesOf(level, profile).includes(name)))
     return { text: ['Kafka {0} has no setting {1}.', call.profile.kafkaVersion, name], effect };
-  const nearest = nearestWord(name, known, isClient ? maxClientDifference : undefined) ?? onlyLongerName(name, known);
+  const nearest =
+    nearestSpelling(name, known, isClient ? maxClientDifference : undefined) ?? onlyLongerName(name, known);
   if (nearest === undefined) return isClient ? undefined : { text: fact, effect };
   return { ...nearNameSlip(fact, setting, nearest), effect };
 }
 
+/** A setting with the opposite meaning is worth knowing, but the note neither guesses nor offers it. */
 function nearNameSlip(fact: Phrase, { name, value, changedTo }: TypedSetting, nearest: string): Slip {
   const mended = withKnownName(name, nearest, changedTo(nearest, value));
   if (mended) return { text: withGuess(fact, nearest), mended };

@@ -1,6 +1,6 @@
 import type { ProfileId } from '../../../base/profiles/profile';
 import { profiles } from '../../../base/profiles/profiles';
-import { nearestWord } from '../../../base/text/nearestWord';
+import { areOpposites, nearestWord } from '../../../base/text/nearestWord';
 import type { Phrase } from '../../../base/text/phrase';
 import { tools } from '../../../kafka/tools/registry';
 import { suggestedServer } from '../../common/command/suggestedServer';
@@ -95,7 +95,9 @@ export async function* unknownOptionSlips(call: Call, situation: Situation): Asy
   const job = jobOfOption(call, name) ?? jobOfSetting(call, name.replaceAll('-', '.'), unknown.value);
   if (job) return yield { ...job, text: ['{0} {1}', fact, job.text] };
   const owner = await likeliestOwner(call, name);
-  const related = names.filter((other) => fits(other) && (isPartOf(name, other) || isPartOf(other, name)));
+  const related = names
+    .filter((other) => fits(other) && (isPartOf(name, other) || isPartOf(other, name)))
+    .filter((other) => !areOpposites(name, other));
   if (!owner?.mended && related.length === 1) yield renamed(related[0]!);
   if (!owner) return yield { text: withGuess(fact, related.map((each) => `--${each}`).join(', ') || undefined) };
   const text: Phrase = ['{0} --{1} is an option of {2}.', fact, owner.option, owner.tool];

@@ -77,7 +77,9 @@ export async function initCluster(context: CliContext, options: InitOptions): Pr
   for (const name of Object.keys(options.brokerConfig ?? {})) {
     if (isReadByBroker(name, knownConfigs)) continue;
     const { similarNames } = await import('../../../base/text/similarNames');
-    const [suggestion] = similarNames(name, knownConfigs.keys());
+    const { areOpposites } = await import('../../../base/text/nearestWord');
+    const [similar] = similarNames(name, knownConfigs.keys());
+    const suggestion = similar !== undefined && !areOpposites(name, similar) && similar;
     const warning: Phrase = ["The configuration '{0}' was supplied but isn't a known config.", name];
     context.err(localized(context, suggestion ? ['{0} Did you mean {1}?', warning, suggestion] : warning));
   }
