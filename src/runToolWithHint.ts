@@ -63,8 +63,8 @@ function noteSearches(streams: Streams, openContext: OpenContext): NoteSearches 
       session,
       packageFolder: context.packageFolder,
       isClusterHidden: () => isClusterHidden(streams),
-      errorOnCopy: async (words, options) =>
-        (await import('./runOnCopy')).errorOnCopy(words, { ...options, view: session.view }, openContext),
+      errorOnCopy: async (plan, options) =>
+        (await import('./runOnCopy')).errorOnCopy(plan, { ...options, view: session.view }, openContext),
     });
     return note && { ...note, text: localized(context, note.text) };
   };

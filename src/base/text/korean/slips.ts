@@ -11,6 +11,12 @@ export const slipSentences = {
   'kafka-lab undo takes that back, which a real cluster cannot.':
     '여기서는 kafka-lab undo로 되돌릴 수 있지만 실제 클러스터에는 undo가 없습니다.',
   'Kafka has deleted the whole topic {0}.': '{0} 토픽 전체가 삭제되었습니다.',
+  'Kafka has deleted {0}.': '삭제된 대상은 {0}입니다.',
+  'Kafka has begun to delete {0}.': '삭제가 진행 중인 대상은 {0}입니다.',
+  '{0} It has changed {1}.': '{0} 변경된 대상은 {1}입니다.',
+  '{0} It applies to {1}.': '{0} 적용 대상은 {1}입니다.',
+  'each topic that matches {0}': '{0} 패턴에 맞는 모든 토픽',
+  'each group': '모든 그룹',
   '{0} now has its default value.': '이제 {0} 설정은 기본값을 따릅니다.',
   '{0} is now {1}.': '이제 {0} 값은 {1}입니다.',
   '{0} is now {1}, so records expire after {1} ms.': '이제 {0} 값이 {1}이므로 레코드는 {1}ms 뒤에 만료됩니다.',

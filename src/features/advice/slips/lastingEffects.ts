@@ -5,8 +5,8 @@ import { isBroker } from '../../../sim/model/liveness';
 import { LogConfig } from '../../../sim/model/logConfig';
 import type { ClusterView } from '../../../sim/model/turn';
 import type { Call } from './call';
-import { topicOptionOf } from './jobs';
 import { settingsOf, type TypedSetting } from './settingPlaces';
+import { topicsOf } from './targets';
 
 // What a command does that Kafka cannot take back. Each effect is a phrase that can follow "this".
 
@@ -50,22 +50,25 @@ export function lastingEffectOfSetting(
 ): Phrase | undefined {
   const name = nameAtTopic(call, setting);
   const value = setting.value?.trim().toLowerCase();
-  const topic = topicOptionOf(call)?.value ?? '';
-  const isBelow = (present: (cluster: ClusterView, brokerId: number) => number) =>
-    !view ||
-    view.nodes().some((node) => isBroker(node) && !(limitOf(Number(value)) >= limitOf(present(view, node.id))));
+  const isBelow = (present: (cluster: ClusterView, topic: string, brokerId: number) => number) => {
+    if (!view) return true;
+    const brokers = view.nodes().filter(isBroker);
+    const limits = topicsOf(call, view).flatMap((topic) => brokers.map(({ id }) => present(view, topic, id)));
+    return limits.some((limit) => !(limitOf(Number(value)) >= limitOf(limit)));
+  };
   switch (name) {
     case 'unclean.leader.election.enable':
       return value === 'false' ? undefined : uncleanLeader;
     case 'min.insync.replicas':
-      if (!isBelow((cluster, id) => minInsyncReplicas(cluster, topic, id))) return undefined;
+      if (!isBelow(minInsyncReplicas)) return undefined;
       return ['can let fewer replicas acknowledge a write'];
     case 'retention.ms':
     case 'retention.bytes':
     case 'delete.retention.ms':
     case 'min.compaction.lag.ms':
     case 'max.compaction.lag.ms':
-      if (value === '-1' || !isBelow((cluster, id) => new LogConfig(cluster, topic, id).number(name))) return undefined;
+      if (value === '-1' || !isBelow((cluster, topic, id) => new LogConfig(cluster, topic, id).number(name)))
+        return undefined;
       return ['can remove records'];
     case 'cleanup.policy':
     case 'local.retention.ms':

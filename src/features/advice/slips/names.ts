@@ -30,8 +30,8 @@ export function* nameSlips(call: Call, situation: Situation): Iterable<Slip> {
   const topic = topicOptionOf(call) ?? call.values('topic-list')[0];
   if (topic) yield* topicSlips(call, topic, view, situation);
   for (const pattern of call.values(...patternOptions)) yield* patternSlips(call, pattern, view);
-  const [group] = call.tool === 'kafka-consumer-groups' ? call.values('group') : [];
-  if (group) yield* groupSlips(call, group, view, situation);
+  const groups = call.tool === 'kafka-consumer-groups' ? call.values('group') : [];
+  for (const group of groups) yield* groupSlips(call, group, view, situation);
   const lists = call
     .values('replica-assignment', ...brokerIdOptions(call))
     .filter(({ value }) => /^\d+(?:[,:]\d+)*$/.test(value));

@@ -1,7 +1,4 @@
 import type { Phrase } from '../../../base/text/phrase';
-import { unlessFailed } from '../../../base/unlessFailed';
-import { fileSystem } from '../../../host/host';
-import { pathToOpen } from '../../../host/process/commandState';
 import { readConsumerSettings } from '../../../kafka/clients/consumer/consumerSettings';
 import { readProducerSettings } from '../../../kafka/clients/producer/producerSettings';
 import type { ClusterView } from '../../../sim/model/turn';
@@ -10,6 +7,8 @@ import type { Call, Words } from './call';
 import type { Certainty } from './correction';
 import { lastingEffectOf, onlyReads } from './lastingEffects';
 import { settingsOf } from './settingPlaces';
+import { widerTargetsOf } from './targets';
+import { type TrialPlan, trialPlanOf } from './trialPlan';
 
 export interface Offer {
   /** Undefined if the learner must not get the command. */
@@ -19,10 +18,7 @@ export interface Offer {
 }
 
 /** Runs a command on a copy of the cluster, and returns Kafka's error if there is one. */
-export type Trial = (words: Words) => Promise<string | undefined>;
-
-/** These read standard input, run for long, or write files. */
-const toolsWithoutTrial = /producer|-consumer(?!-groups)|verification|jmx|shell|storage|run-class/;
+export type Trial = (plan: TrialPlan) => Promise<string | undefined>;
 
 /**
  * Decides whether the learner gets a corrected command. A learner runs it without reading it.
@@ -36,26 +32,22 @@ export async function offerOf(
 ): Promise<Offer> {
   if (certainties.includes('guessed-object') && !onlyReads(call)) return {};
   const effect = lastingEffectOf(call, cluster?.view);
-  // A new topic has no records to lose.
-  const harm = call.does('create') ? undefined : effect;
-  if (effect && certainties.includes('guess')) return { remark: harm && ['Careful, such a command {0}.', harm] };
-  const error = clientError(call) ?? (allowsTrial(call) ? await cluster?.trial(call.words) : undefined);
+  const warning = (sentence: 'Careful, this {0}.' | 'Careful, such a command {0}.'): Phrase | undefined => {
+    // A new topic has no records to lose.
+    if (!effect || call.does('create')) return undefined;
+    const targets = widerTargetsOf(call, cluster?.view);
+    return targets ? ['{0} It applies to {1}.', [sentence, effect], targets] : [sentence, effect];
+  };
+  if (effect && certainties.includes('guess')) return { remark: warning('Careful, such a command {0}.') };
+  const plan = trialPlanOf(call);
+  const error = clientError(call) ?? (plan && (await cluster?.trial(plan)));
   if (error !== undefined) return { remark: remainingError(error) };
-  return { words: call.words, remark: harm && ['Careful, this {0}.', harm] };
+  return { words: call.words, remark: warning('Careful, this {0}.') };
 }
 
 export const remainingError = (error: string): Phrase => ['After that correction, Kafka says: {0}', shortError(error)];
 
-function allowsTrial(call: Call): boolean {
-  const asksUser = call.tool === 'kafka-acls' && call.does('remove');
-  const isPipe = (path: string) => {
-    const status = unlessFailed(() => fileSystem().status(pathToOpen(path)));
-    return status !== undefined && !status.isFile() && !status.isDirectory();
-  };
-  return !toolsWithoutTrial.test(call.tool) && !asksUser && !call.values().some(({ value }) => isPipe(value));
-}
-
-/** What a producer or a consumer says of the typed settings. */
+/** What a producer or a consumer says of the typed settings. It needs no trial, so a drill gets it too. */
 function clientError(call: Call): string | undefined {
   const settings = settingsOf(call).filter(({ level }) => level === 'producer' || level === 'consumer');
   if (settings.length === 0) return undefined;

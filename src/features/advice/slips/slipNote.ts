@@ -5,10 +5,12 @@ import { ShownCommands } from '../../common/command/shownCommands';
 import { shortError, type ToolRun } from '../../common/command/toolWatcher';
 import { inOneText } from '../explain/hints/reasons/reason';
 import { Call, type Words } from './call';
+import { DoneChanges } from './doneChanges';
 import { doneHarm } from './doneHarm';
 import { type Mending, mend } from './mending';
 import { type Offer, offerOf, remainingError } from './offer';
 import type { Situation, Slip } from './slip';
+import type { TrialPlan } from './trialPlan';
 
 /** Two texts and the command fit on a small screen, also above the verdict of a lab. */
 const maxTexts = 2;
@@ -18,7 +20,7 @@ export interface Surroundings {
   readonly packageFolder: string;
   readonly isClusterHidden: () => Promise<boolean>;
   /** Runs a command on a copy of the cluster, and returns Kafka's error if there is one. */
-  readonly errorOnCopy: (words: Words, options: { readonly undoesFirst: boolean }) => Promise<string | undefined>;
+  readonly errorOnCopy: (plan: TrialPlan, options: { readonly undoesFirst: boolean }) => Promise<string | undefined>;
 }
 
 /** The note on the mistakes in a typed command, and whether they explain its failure. Undefined for a right command. */
@@ -57,15 +59,16 @@ async function textOf(
   { session, errorOnCopy }: Surroundings,
 ): Promise<Phrase> {
   const sentences = [...textsOf(slips)];
-  const hasChanged = !hasFailed && session.view.past.nextOffset() > firstOffset && session.isNextToUndo();
+  const hasChanged = session.view.past.nextOffset() > firstOffset && session.isNextToUndo();
   const isMisread = mended !== undefined || typed.reading.strayAt.length > 0;
-  const harm = hasChanged && isMisread ? doneHarm(typed, mended) : undefined;
+  const done = new DoneChanges(session.view, firstOffset, typed.tool);
+  const harm = hasChanged && isMisread ? doneHarm(typed, mended, done, hasFailed) : [];
   // A drill has no undo.
   const canUndo = view !== undefined;
-  const undoesFirst = hasChanged && typed.does('create');
-  if (harm) sentences.push(harm);
+  const undoesFirst = hasChanged && !hasFailed && typed.does('create');
+  sentences.push(...harm);
   if (canUndo && undoesFirst && isMisread) sentences.push(['The topic exists now, so run kafka-lab undo first.']);
-  else if (canUndo && harm) sentences.push(['kafka-lab undo takes that back, which a real cluster cannot.']);
+  else if (canUndo && harm.length > 0) sentences.push(['kafka-lab undo takes that back, which a real cluster cannot.']);
 
   let offer: Offer = {};
   if (refusal !== undefined) {
@@ -74,7 +77,7 @@ async function textOf(
     };
   } else if (mended && (canUndo || !undoesFirst)) {
     const certainties = slips.map((slip) => slip.mended!.certainty);
-    offer = await offerOf(mended, certainties, view && { view, trial: (words) => errorOnCopy(words, { undoesFirst }) });
+    offer = await offerOf(mended, certainties, view && { view, trial: (plan) => errorOnCopy(plan, { undoesFirst }) });
   }
   if (offer.remark) sentences.push(offer.remark);
 

@@ -8,7 +8,10 @@ export class RequestTrace {
   /** Set if the tool has a consumer. */
   consumer: (() => ConsumerState) | undefined;
 
+  constructor(private readonly beforeRequest?: (exchange: Exchange) => void) {}
+
   readonly noteExchange = (exchange: Exchange): void => {
+    this.beforeRequest?.(exchange);
     // A client sends this only to find a node that answers.
     if (exchange.apiKey === 'ApiVersions') return;
     const key = `${exchange.apiKey} ${exchange.nodeId}`;

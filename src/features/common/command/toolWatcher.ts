@@ -86,8 +86,8 @@ export class ToolWatcher {
   private readonly screen = new ScreenTail();
   private parsed: ToolRun['parsed'];
   private readonly files = new Map<string, string>();
-  private lastError: string | undefined;
-  private exitCode: number | undefined;
+  protected lastError: string | undefined;
+  protected exitCode: number | undefined;
   private readonly clients: ToolUse['clients'][number][] = [];
   private firstOffset = 0;
   private notice: 'unsearched' | 'none' | 'printed' = 'unsearched';
@@ -181,13 +181,7 @@ export class ToolWatcher {
     else this.printLine(this.printedHint ?? (await this.searches.repetition(reason)));
   }
 
-  /** Kafka's error, if the tool has failed. A trial calls it in place of `atEnd`. */
-  errorAfter(exitCode: number): string | undefined {
-    this.exitCode = exitCode;
-    return this.hasFailed ? (this.lastError ?? this.lines.at(-1) ?? '') : undefined;
-  }
-
-  private get hasFailed(): boolean {
+  protected get hasFailed(): boolean {
     const { exitCode = 0, lastError, trace } = this;
     const isUnconnected = trace.all.length > 0 && trace.all.every(({ kind }) => kind !== 'exchange');
     return (exitCode !== 0 && exitCode < signalBase) || lastError !== undefined || isUnconnected;

@@ -104,6 +104,94 @@ test('a note ends with a command only if that does what was meant, and works', a
   }
 });
 
+/** Runs each command in turn, and compares its note with the pattern. */
+async function expectNotes({ run }, rows: readonly (readonly [line: string, note: RegExp])[]) {
+  for (const [line, note] of rows) expect.soft((await run(line, { input: 'k:v\n' })).hints[0], line).toMatch(note);
+}
+
+test('an option or a value gets no guess at its opposite', async () => {
+  await expectNotes(await withOrders(), [
+    [`${topics} --topic orders --undelete`, /no --undelete\.$/],
+    [`${reset.replace('--execute', '--no-execute')} a --topic orders`, /no --no-execute\.$/],
+    [`kafka-acls ${server} --add --topic orders --disallow-principal User:a`, /^(?!.*--allow-principal)/],
+    [`kafka-cluster uncluster-id ${server}`, /^(?!.*(?:mean|Try))/],
+    [`${alter} --topic orders --add-config cleanup.policy=uncompact`, /It takes compact, delete\.$/],
+  ]);
+});
+
+test.each(['2.8-zk', '4.3-kraft'])('a note names the objects of a pattern or a list in %s', async (profile) => {
+  const terminal = await withOrders(profile);
+  for (const name of ['test-red', 'test-blue', 'axb', ...'12345'].map((each) => each.replace(/^\d/, 'n$&')))
+    await terminal.succeed(`${topics} --create --topic ${name} --replica-assignment 1`);
+  for (const group of ['audit', 'billing']) await terminal.succeed(`${reset} ${group} --topic orders`);
+  const groups = `kafka-consumer-groups ${server}`;
+  await expectNotes(terminal, [
+    [`${topics} —delete --topic test-.*`, /its records\. It applies to 2 topics \(test-blue, test-red\)\. Try/],
+    [`${topics} --delet --topic a.*`, /It applies to 1 topic \(axb\)\.$/],
+    [`${topics} --alter --partitions 2 --topic test-.* x`, /It has changed 2 topics \(test-blue, test-red\)\. /],
+    [`${topics} --delete --topic test-.* orders`, /has deleted 2 topics \(test-blue, test-red\)\. kafka-lab undo/],
+    [`${topics} --delete --topic a.b,none orders`, /has deleted the whole topic axb\. /],
+    [`${topics} --delete --topic n. orders`, /has deleted 5 topics \(n1, n2, n3, n4 and 1 more\)\. /],
+    [`${groups} —delete --all-groups`, /It applies to 2 groups \(audit, billing\)\. Try/],
+    [`${groups} --describe --group audit --group biling`, /There is no group biling\. Similar: billing/],
+    [`${groups} --delete --group audit --group absent x`, /It has changed 1 group \(audit\)\. kafka-lab undo/],
+    [`${groups} --delete --group absent x`, /^(?!.*(?:has run|undo))/],
+    [
+      `${alter} --topic orders --add-config retention.bytes=5,retention.ms=7 -`,
+      /retention.bytes is now 5\. retention.ms is now 7,/,
+    ],
+  ]);
+});
+
+test('a deletion that waits for a broker is not called done', async () => {
+  const terminal = await withOrders('2.8-zk');
+  await terminal.succeed(`${topics} --create --topic other --replica-assignment 1`);
+  await terminal.succeed('kafka-lab broker stop 2');
+  await expectNotes(terminal, [
+    [
+      `${topics} --delete --topic o.* x`,
+      /deleted the whole topic other\. Kafka has begun to delete 1 topic \(orders\)\./,
+    ],
+  ]);
+});
+
+test.each(['manual', 'live'])('an offer for a producer or a consumer is tried, with a %s clock', async (clock) => {
+  const terminal = await withOrders();
+  const create = `${topics} --create --replica-assignment 1:2 --topic`;
+  await terminal.succeed(`${create} keyed --config cleanup.policy=compact`);
+  await terminal.succeed(`${create} strict --config min.insync.replicas=2`);
+  await terminal.succeed('kafka-lab broker stop 2');
+  await terminal.succeed(`kafka-lab clock ${clock}`);
+  const ends = async () => (await terminal.succeed(`kafka-get-offsets ${server} --topic keyed`)).out;
+  const before = await ends();
+  const reader = '--reader-property parse.key=true --reader-property key.separator=:';
+  const headers = '--reader-property parse.headers=true --reader-property headers.delimiter=;';
+  const load = `kafka-producer-perf-test ${server} --num-records 9000000 --record-size 100 --throughput -1`;
+  const endless = `kafka-verifiable-producer ${server}`;
+  const refused = (error: string) => new RegExp(`After that correction, Kafka says: .*${error}(?!.* Try: )`);
+  await expectNotes(terminal, [
+    [`kafka-console-producer ${server} --topci keyed`, refused('without key')],
+    [`kafka-console-producer ${server} --topci keyed ${reader}`, / Try: /],
+    [`kafka-console-producer ${server} --topci keyed ${reader} ${headers}`, / Try: /],
+    [`kafka-console-producer ${server} --topci strict`, refused('fewer in-sync replicas')],
+    ['kafka-console-producer --bootstrap-server localhost:9099 --topci keyed', refused('not present in metadata')],
+    [`${load} --topci strict --command-property acks=1`, / Try: /],
+    [`${load} --topci strict --command-property acks=0`, / Try: /],
+    [`${load} --topci strict`, refused('(?:NOT_ENOUGH_REPLICAS|fewer in-sync|Expiring)')],
+    [`${endless} --topci strict --acks 1`, / Try: /],
+    [`${endless} --topci strict --max-messages 3`, refused('NOT_ENOUGH_REPLICAS')],
+    [`kafka-console-consumer ${server} --topci keyed`, / Try: /],
+    [`kafka-console-consumer ${server} --topci keyed --timeout-ms 9000`, / Try: /],
+    [`kafka-verifiable-consumer ${server} --topci keyed --group-id g`, / Try: /],
+    [
+      `kafka-console-consumer ${server} --topci keyed --command-property auto.offset.reset=none`,
+      refused('reset policy'),
+    ],
+    ['kafka-console-consumer --bootstrap-server localhost:9099 --topci keyed', refused('(?:disconnected|established)')],
+  ]);
+  expect(await ends()).toBe(before);
+});
+
 test.each(['producer', 'consumer'] as const)('the notes know each setting of a real %s', (client) => {
   const known = new Set(Object.values(profiles).flatMap((profile) => settingNames(client, profile, process.cwd())));
   expect([...known].sort()).toEqual(realSettings[client].filter((name) => !/^(?:ssl|sasl)\./.test(name)));
