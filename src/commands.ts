@@ -10,6 +10,7 @@ import type { CliContext } from './features/common/command/context';
 import { runInTurn } from './features/common/command/inTurn';
 import { reportOldFile } from './features/common/command/oldFileHint';
 import { ownRows, printOwnMessage } from './features/common/command/ownText';
+import { useOwnReader } from './features/common/command/readCall';
 import { reportFailure, reportLostOutput } from './features/common/command/reportFailure';
 import { runInTimeLimit } from './features/common/command/timeLimit';
 import type { DockerContext } from './features/operations/docker/call';
@@ -45,6 +46,7 @@ export async function cliContext(
 ): Promise<CliContext> {
   const { output, isTerminal } = streams;
   const { userFolder } = await import('./storage/locations/userFolder');
+  useOwnReader((await import('./cli/readOwnCall')).readOwnCall);
   // The random text marks kafka-lab's own colour codes, so that they differ from colour codes in a user's data.
   const codes = new ColourCodes(String(Math.random()).slice(2));
   const columns = terminalColumns(streams);

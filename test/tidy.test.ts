@@ -130,6 +130,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/common/command': [
     ...forCommands,
     'kafka/tools/tool',
+    'kafka/tools/readToolCall',
     'kafka/parsing/parseOutcome',
     'kafka/clients/environment',
     'kafka/clients/versions',

@@ -16,6 +16,7 @@ const lateModules = {
   korean: { imported: /\/korean\/sentences$/, files: ['./src/base/text/korean/sentences'] },
   marked: { imported: /^marked$/, files: ['marked'] },
   re2js: { imported: /^re2js$/, files: ['re2js'] },
+  'tool-calls': { imported: /\/readToolCall$/, files: ['./src/kafka/tools/readToolCall'] },
   yaml: { imported: /^yaml$/, files: ['yaml'] },
   zstd: { files: ['zstd', 'simple/compress', 'simple/decompress'].map((name) => `./${zstdFolder}/${name}.js`) },
 };

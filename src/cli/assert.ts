@@ -11,6 +11,7 @@ import { example } from './help';
 export function addAssertCommand(program: Command, context: CliContext): void {
   program
     .command('assert')
+    .purpose('reads')
     .argument('<check...>', "such as 'orders-0 leader 1', 'orders-0 isr at least 2', 'no record lost'")
     .description('check the cluster: exit with 0 if all checks pass, else with 1 and the reason')
     .addOption(formatOption())

@@ -1,4 +1,4 @@
-import { Command, CommanderError, Help, type HelpConfiguration } from 'commander';
+import { type Command, CommanderError, Help, type HelpConfiguration } from 'commander';
 import { profiles } from '../base/profiles/profiles';
 import { wrapWords } from '../base/text/columns';
 import { languageCodes } from '../base/text/language';
@@ -44,6 +44,7 @@ import { addMigrateCommand } from './migrate';
 import { addBrokerCommand, addControllerCommand } from './nodes';
 import { addPracticeCommand } from './practice';
 import { addProduceCommand } from './produce';
+import { OwnCommand } from './purpose';
 import { addRehearseCommand } from './rehearse';
 import { addReplicationCommand } from './replication';
 import { addResetCommand } from './reset';
@@ -186,15 +187,21 @@ function linesOf(text: string): string[] {
 }
 
 function emptyProgram(): Command {
-  return new Command('kafka-lab').enablePositionalOptions().helpCommand(false);
+  return new OwnCommand('kafka-lab').enablePositionalOptions().helpCommand(false);
+}
+
+/** The entry of `commandGroups` that defines a command. */
+export function entryOf(name: string): string | undefined {
+  if (name === 'settle') return 'clock';
+  return Object.values(commandGroups).some((group) => Object.hasOwn(group, name)) ? name : undefined;
 }
 
 /** Adds only the command named `wanted`, so that kafka-lab starts faster. Adds all commands if none has that name. */
 function addCommands(program: Command, context: CliContext, wanted = ''): Command {
-  const isKnown = Object.values(commandGroups).some((group) => Object.hasOwn(group, wanted));
+  const entry = entryOf(wanted);
   for (const [heading, group] of Object.entries(commandGroups)) {
     program.commandsGroup(heading);
-    for (const [name, load] of Object.entries(group)) if (name === wanted || !isKnown) load()(program, context);
+    for (const [name, load] of Object.entries(group)) if (name === (entry ?? name)) load()(program, context);
   }
   return program;
 }
@@ -209,12 +216,15 @@ function addLanguageOption(command: Command, context: CliContext): void {
   });
 }
 
-/** kafka-lab with all its commands. */
-export function wholeProgram(context: CliContext): Command {
-  const program = addCommands(emptyProgram(), context);
+/** kafka-lab with the commands of one entry, or with all. */
+export function programFor(context: CliContext, entry: string | undefined): Command {
+  const program = addCommands(emptyProgram(), context, entry);
   addLanguageOption(program, context);
   return program;
 }
+
+/** kafka-lab with all its commands. */
+export const wholeProgram = (context: CliContext): Command => programFor(context, undefined);
 
 /** The options and subcommands of every command, for a prompt that is no command of kafka-lab itself. */
 export function helpOfAllCommands(context: CliContext): OwnHelp {

@@ -22,18 +22,21 @@ export function addClockCommand(program: Command, context: CliContext): void {
     .addHelpText('after', example('kafka-lab clock advance 22s'));
   clock
     .command('show')
+    .purpose('reads')
     .description('show the time, and whether the clock is live, manual or script')
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab clock show'))
     .action((options: FormatOption) => showClock(context, options));
   clock
     .command('advance')
+    .purpose('changes')
     .argument('<duration>', '500ms, 22s, 5m, 2h or 30d', parseDurationMs)
     .description('move the clock forward; everything that is due in that time happens')
     .addHelpText('after', example('kafka-lab clock advance 22s'))
     .action((ms: number) => advanceClock(context, ms));
   clock
     .command('step')
+    .purpose('changes')
     .description('let one follower fetch once (after kafka-lab replication stepwise)')
     .addHelpText(
       'after',
@@ -43,12 +46,14 @@ export function addClockCommand(program: Command, context: CliContext): void {
   for (const mode of ['manual', 'script', 'live'] as const) {
     clock
       .command(mode)
+      .purpose('changes')
       .description(modeDescriptions[mode])
       .addHelpText('after', example(`kafka-lab clock ${mode}`))
       .action(() => chooseClockMode(context, mode));
   }
   program
     .command('settle')
+    .purpose('changes')
     .description('move the clock forward until all pending changes are complete')
     .option('--until <check...>', 'stop as soon as these checks pass; exit with 1 if they do not')
     .option('--limit <duration>', 'with --until: move the clock at most this far; default: 10m', parseDurationMs)

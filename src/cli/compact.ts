@@ -7,6 +7,7 @@ import { example } from './help';
 export function addCompactCommand(program: Command, context: CliContext): void {
   program
     .command('compact')
+    .purpose('changes')
     .description("shrink the cluster's file; you cannot undo earlier commands afterwards")
     .addHelpText('after', example('kafka-lab compact'))
     .action(() => compactCluster(context));

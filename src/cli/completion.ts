@@ -10,6 +10,7 @@ import { example, translatedHelp } from './help';
 export function addCompletionCommand(program: Command, context: CliContext): void {
   program
     .command('completion')
+    .purpose('reads')
     .addArgument(new Argument('<shell>', 'your shell').choices(shells))
     .description('print shell lines that let Tab complete commands, topics, brokers and options')
     .addHelpText(
@@ -19,6 +20,7 @@ export function addCompletionCommand(program: Command, context: CliContext): voi
     .action((shell: ShellName) => printCompletionScript(context, shell));
   program
     .command('complete', { hidden: true })
+    .purpose('reads')
     .requiredOption('--line <text>', 'the line up to the cursor')
     .option('--shell <pid>', 'start a background process that answers later completion requests of this shell')
     .action((options: { readonly line: string; readonly shell?: string }) =>
@@ -26,6 +28,7 @@ export function addCompletionCommand(program: Command, context: CliContext): voi
     );
   program
     .command('accompany <shell> <folder>', { hidden: true })
+    .purpose('reads')
     .description('stay in the background and answer the completion requests of a shell')
     .action((shell: string, folder: string) => accompanyShell(context, shell, folder));
 }

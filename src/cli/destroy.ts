@@ -7,6 +7,7 @@ import { example } from './help';
 export function addDestroyCommand(program: Command, context: CliContext): void {
   program
     .command('destroy')
+    .purpose('changes')
     .description('delete the cluster and its snapshots')
     .option('--yes', 'do not ask for confirmation')
     .addHelpText('after', example('kafka-lab destroy --yes'))

@@ -16,6 +16,7 @@ import { example } from './help';
 export function addDrillCommand(program: Command, context: CliContext): void {
   const drill = program
     .command('drill')
+    .purpose('reads')
     .description('find and repair the hidden cause of an incident; without a subcommand: show the alert')
     .enablePositionalOptions()
     .addOption(formatOption())
@@ -29,6 +30,7 @@ export function addDrillCommand(program: Command, context: CliContext): void {
   const add = (name: string, description: string, ...examples: readonly string[]) =>
     drill
       .command(name)
+      .purpose('reads')
       .description(description)
       .allowExcessArguments(false)
       .addHelpText('after', example(...examples));
@@ -53,6 +55,7 @@ export function addDrillCommand(program: Command, context: CliContext): void {
     .addOption(formatOption())
     .action((name: string | undefined, options: FormatOption) => showApplications(context, name, options));
   add('app', 'stop or start a producer or a consumer', 'kafka-lab drill app stop shipping')
+    .purpose('changes')
     .addArgument(new Argument('<action>', 'what to do').choices(['stop', 'start']))
     .argument('<application>', 'a name that kafka-lab drill apps shows')
     .action((verb: string, name: string) => makeRequest(context, ['app', verb, name]));
@@ -62,6 +65,7 @@ export function addDrillCommand(program: Command, context: CliContext): void {
     'kafka-lab drill repair disk 2',
     'kafka-lab drill repair link 1 3',
   )
+    .purpose('changes')
     .addArgument(new Argument('<part>', 'what to repair').choices(['disk', 'link']))
     .argument('<id>', 'id of a node')
     .argument('[peer]', "the link's other end: id of a node, or controllers, zookeeper or clients")

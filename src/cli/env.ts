@@ -20,6 +20,7 @@ const windowsExamples = ['kafka-lab env', 'kafka-lab env --shell cmd', 'kafka-la
 export function addEnvCommand(program: Command, context: CliContext): void {
   program
     .command('env')
+    .purpose('reads')
     .description("print shell lines that put kafka-lab and Kafka's tools on the PATH")
     .option('--bin <folder>', 'create a folder with these commands, for calls such as ./kafka-topics.sh')
     .addOption(

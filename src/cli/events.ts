@@ -8,6 +8,7 @@ import { example } from './help';
 export function addEventsCommand(program: Command, context: CliContext): void {
   program
     .command('events')
+    .purpose('reads', { targets: ['topic'] })
     .description('list what happened and why, newest last')
     .option('--last <n>', 'only the last n events', wholeNumber(1))
     .option('--topic <pattern>', 'only events of these topics and their partitions', topicPattern)

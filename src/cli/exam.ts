@@ -19,6 +19,7 @@ import { example } from './help';
 export function addExamCommand(program: Command, context: CliContext): void {
   const exam = program
     .command('exam')
+    .purpose('reads')
     .description('take an exam with questions and drills; without a subcommand: show your task')
     .enablePositionalOptions()
     .addOption(formatOption())
@@ -30,7 +31,12 @@ export function addExamCommand(program: Command, context: CliContext): void {
       return showTask(context, options);
     });
   const add = (name: string, description: string, call: string) =>
-    exam.command(name).description(description).allowExcessArguments(false).addHelpText('after', example(call));
+    exam
+      .command(name)
+      .purpose('reads')
+      .description(description)
+      .allowExcessArguments(false)
+      .addHelpText('after', example(call));
   add('start', 'begin an exam', 'kafka-lab exam start example')
     .argument('<exam>', 'the file from your trainer, or: example')
     .addOption(languageOption())

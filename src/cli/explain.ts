@@ -9,6 +9,7 @@ import { example } from './help';
 export function addExplainCommand(program: Command, context: CliContext): void {
   program
     .command('explain')
+    .purpose('reads')
     .argument('[name...]', 'a topic, partition, broker, group, term, setting or error message; default: what fails now')
     .description('explain a topic, a partition, a broker, a group, a term, a setting, or a message of a tool')
     .option('--line <text>', 'a line of --describe output, a log line, or an error message')

@@ -36,6 +36,7 @@ export function addFaultCommand(program: Command, context: CliContext): void {
     );
   fault
     .command('pause')
+    .purpose('changes', { on: 'node' })
     .argument('<id...>', 'ids of brokers or controllers, or zookeeper', idsOrZooKeeper)
     .description('freeze the process (SIGSTOP); it still exists but does not answer')
     .addHelpText('after', example('kafka-lab fault pause 2'))
@@ -44,6 +45,7 @@ export function addFaultCommand(program: Command, context: CliContext): void {
     );
   fault
     .command('resume')
+    .purpose('changes', { on: 'node' })
     .argument('<id...>', 'ids of brokers or controllers, or zookeeper', idsOrZooKeeper)
     .description('resume a frozen process (SIGCONT)')
     .addHelpText('after', example('kafka-lab fault resume 2'))
@@ -52,12 +54,14 @@ export function addFaultCommand(program: Command, context: CliContext): void {
     );
   fault
     .command('power-off')
+    .purpose('changes', { on: 'node' })
     .argument('<id...>', 'ids of brokers or controllers', nodeIds)
     .description('cut the power; the nodes end at once, and lose the records that are not on their disks yet')
     .addHelpText('after', example('kafka-lab fault power-off 1 2 3', 'kafka-lab broker start 1 2 3'))
     .action((ids: readonly number[], options: AfterOption) => runFault(context, { kind: 'power-off', ids }, options));
   fault
     .command('slow-follower')
+    .purpose('changes', { on: 'node' })
     .argument('<id...>', 'ids of brokers', nodeIds)
     .description(
       'make a broker stop fetching until kafka-lab fault clear; it leaves ISRs after replica.lag.time.max.ms',
@@ -68,6 +72,7 @@ export function addFaultCommand(program: Command, context: CliContext): void {
     );
   fault
     .command('lose-ack')
+    .purpose('changes', { on: 'partition' })
     .argument('<topic-partition>', 'such as orders-0', partitionName)
     .description('lose the response to the next write; the record is still written')
     .addHelpText('after', example('kafka-lab fault lose-ack orders-0'))
@@ -76,6 +81,7 @@ export function addFaultCommand(program: Command, context: CliContext): void {
     );
   fault
     .command('lose-disk')
+    .purpose('changes', { on: 'node' })
     .argument(
       '<id...>',
       'ids of stopped brokers; with --dir also of running ones. Or zookeeper, or the paths that you would rm -rf',
@@ -110,6 +116,7 @@ export function addFaultCommand(program: Command, context: CliContext): void {
   addDelayCommand(fault, context);
   fault
     .command('clear')
+    .purpose('changes', { on: 'node' })
     .argument('[id...]', 'end only the faults of these nodes; default: all faults', nodeIds)
     .description('end these faults: slow-follower, cut, delay, lose-ack, fill-disk and lose-disk --dir')
     .addOption(
@@ -149,6 +156,7 @@ function idsOrPaths(text: string, earlier: readonly (number | string)[] = []): r
 function addFillDiskCommand(fault: Command, context: CliContext): void {
   fault
     .command('fill-disk')
+    .purpose('changes', { on: 'node' })
     .argument('<id...>', 'ids of brokers', nodeIds)
     .option('--dir <directory>', 'fill only the disk of this log directory')
     .description("fill a broker's disks; a full log directory goes offline, and the broker stops if all are offline")
@@ -175,6 +183,7 @@ const maxDelayMs = 3_600_000;
 function addCutCommand(fault: Command, context: CliContext): void {
   fault
     .command('cut')
+    .purpose('changes', { on: 'link' })
     .argument('<id>', 'id of a node', nodeId)
     .argument('[peer]', 'id of another node, or controllers, zookeeper or clients; default: all', parsePeer)
     .option('--outgoing', 'block only the connections that the first node opens')
@@ -198,6 +207,7 @@ function addCutCommand(fault: Command, context: CliContext): void {
 function addDelayCommand(fault: Command, context: CliContext): void {
   fault
     .command('delay')
+    .purpose('changes', { on: 'link' })
     .usage('[options] <id> [peer] <duration>')
     .argument('<id>', 'id of a broker', nodeId)
     .argument('[peer]', 'id of another broker, or clients; default: all')

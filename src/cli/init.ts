@@ -17,6 +17,7 @@ import { example } from './help';
 export function addInitCommand(program: Command, context: CliContext): void {
   program
     .command('init')
+    .purpose('changes')
     .description('create a new cluster')
     .addOption(
       new Option('--profile <profile>', "Kafka's version and mode")

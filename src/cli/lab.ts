@@ -16,6 +16,7 @@ import { example } from './help';
 export function addLabCommand(program: Command, context: CliContext): void {
   const lab = program
     .command('lab')
+    .purpose('reads')
     .description('take a lab or write one; without a subcommand: show your current step');
   // With positional options, a --format after a subcommand's name belongs to that subcommand, not to `lab`.
   lab
@@ -34,12 +35,14 @@ export function addLabCommand(program: Command, context: CliContext): void {
   addClassCommands(lab, context);
   lab
     .command('new')
+    .purpose('reads')
     .argument('<name>', 'id of the lab and name of its file: lowercase letters, digits and -')
     .description('for authors: create a small example lab that you can edit')
     .addHelpText('after', example('kafka-lab lab new my-lab'))
     .action(async (name: string) => (await import('../features/course/labs/commands/new')).createLab(context, name));
   lab
     .command('lint')
+    .purpose('reads')
     .argument('<file...>', 'labs, drills, their translations, exams or exercises')
     .description('for authors: check that labs work as written, in every profile that they name')
     .option('--yes', 'run the commands without asking')
@@ -54,6 +57,7 @@ export function addLabCommand(program: Command, context: CliContext): void {
     });
   lab
     .command('run')
+    .purpose('reads')
     .argument('<file>', 'a Markdown file with console blocks')
     .description('run the console blocks of a file in a temporary folder, and compare the output')
     .option('--update', 'write the actual output into the file')
@@ -95,6 +99,7 @@ function addLearnerCommands(lab: Command, context: CliContext): void {
   const add = (name: string, description: string, ...examples: readonly string[]) =>
     lab
       .command(name)
+      .purpose('reads')
       .description(description)
       .addOption(formatOption())
       .addHelpText('after', example(...(examples.length > 0 ? examples : [`kafka-lab lab ${name}`])));
@@ -175,6 +180,7 @@ function addLearnerCommands(lab: Command, context: CliContext): void {
 function addClassCommands(lab: Command, context: CliContext): void {
   lab
     .command('hand-in')
+    .purpose('reads')
     .argument('[lab]', 'the number or id of a lab that you have begun; default: the current one')
     .description('write a file for your trainer: your progress, the results of the checks, your commands')
     .option('--all', 'put all labs, practice, finished drills and the exam of this folder into one file')
@@ -190,6 +196,7 @@ function addClassCommands(lab: Command, context: CliContext): void {
     });
   lab
     .command('report')
+    .purpose('reads')
     .argument('<file...>', 'files from learners, or folders with such files')
     .description('for trainers: show the results of a class in one table')
     .addOption(

@@ -9,6 +9,7 @@ import { promptOf } from './shell';
 export function addLearnCommand(program: Command, context: CliContext): void {
   program
     .command('learn')
+    .purpose('reads')
     .description('take the course, or go on with it')
     .option('--menu', 'show the whole course, and choose')
     .addOption(

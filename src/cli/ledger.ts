@@ -9,6 +9,7 @@ import { example } from './help';
 export function addLedgerCommand(program: Command, context: CliContext): void {
   program
     .command('ledger')
+    .purpose('reads', { on: 'topic' })
     .argument(
       '[topic]',
       'a topic, a list with commas, or a regular expression; default: all but the internal ones',

@@ -10,6 +10,7 @@ import { example } from './help';
 export function addLogCommand(program: Command, context: CliContext): void {
   program
     .command('log')
+    .purpose('reads', { on: 'node' })
     .argument('[node]', 'id of a broker or controller', wholeNumber(0))
     .description("print a node's server.log; for a KRaft controller also its controller.log")
     .addOption(new Option('--file <name>', 'print only this file').choices(logFiles))

@@ -16,6 +16,7 @@ export function addMetadataCommand(program: Command, context: CliContext): void 
     .addHelpText('after', example('kafka-lab metadata log'));
   metadata
     .command('log')
+    .purpose('reads')
     .description('print the records of __cluster_metadata, newest last')
     .option('--from <offset>', 'start at this offset', wholeNumber(0))
     .addOption(formatOption())
@@ -23,6 +24,7 @@ export function addMetadataCommand(program: Command, context: CliContext): void 
     .action((options: MetadataLogOptions) => printMetadataLog(context, options));
   metadata
     .command('files')
+    .purpose('reads', { on: 'node' })
     .argument('<id>', 'id of a broker or controller', nodeId)
     .description('list the metadata files of a node for kafka-dump-log and kafka-metadata-shell, newest last')
     .addOption(formatOption())

@@ -9,6 +9,7 @@ import { example } from './help';
 export function addMetricsCommand(program: Command, context: CliContext): void {
   program
     .command('metrics')
+    .purpose('reads')
     .argument('[node...]', 'ids of brokers and controllers; default: all', nodeIds)
     .description('show the JMX metrics of the nodes and the lag of groups; problems come first')
     .addOption(formatOption())

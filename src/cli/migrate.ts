@@ -16,17 +16,20 @@ export function addMigrateCommand(program: Command, context: CliContext): void {
     );
   migrate
     .command('status')
+    .purpose('reads')
     .description('show the phases and which one the cluster is in')
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab migrate status'))
     .action((options: FormatOption) => printMigrationStatus(context, options));
   migrate
     .command('next')
+    .purpose('changes')
     .description('start the next phase')
     .addHelpText('after', example('kafka-lab migrate next'))
     .action(() => migrateNext(context));
   migrate
     .command('rollback')
+    .purpose('changes')
     .description('go back to ZooKeeper; impossible after the last phase')
     .addHelpText('after', example('kafka-lab migrate rollback'))
     .action(() => migrateBack(context));

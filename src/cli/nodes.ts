@@ -42,6 +42,7 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
   command.addHelpText('after', example(`kafka-lab ${role} list`, `kafka-lab ${role} stop ${exampleId}`));
   command
     .command('stop')
+    .purpose('changes', { on: 'node' })
     .argument('<id...>', `ids of ${role}s`, nodeIds)
     .description(
       role === 'broker'
@@ -58,6 +59,7 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
     );
   command
     .command('kill')
+    .purpose('changes', { on: 'node' })
     .argument('<id...>', `ids of ${role}s`, nodeIds)
     .description('kill the process (SIGKILL); the cluster notices later')
     .addHelpText('after', example(`kafka-lab ${role} kill ${exampleId}`))
@@ -67,6 +69,7 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
     );
   const start = command
     .command('start')
+    .purpose('changes', { on: 'node' })
     .argument('<id...>', `ids of ${role}s`, nodeIds)
     .description(role === 'broker' ? 'start the process, and wait until it has joined' : 'start the process')
     .option('--no-wait', 'do not wait until the node has joined')
@@ -90,6 +93,7 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
       );
   command
     .command('list')
+    .purpose('reads')
     .description(`list ${role}s`)
     .addOption(formatOption())
     .addHelpText('after', example(`kafka-lab ${role} list`))
@@ -100,6 +104,7 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
 function addMembershipCommands(broker: Command, context: CliContext): void {
   broker
     .command('add')
+    .purpose('changes')
     .description('add an empty broker with the next free id, and wait until it has joined')
     .option('--rack <rack>', 'value of broker.rack', rackName)
     .addOption(
@@ -124,6 +129,7 @@ function addMembershipCommands(broker: Command, context: CliContext): void {
     });
   broker
     .command('remove')
+    .purpose('changes', { on: 'node' })
     .argument('<id...>', 'ids of brokers', nodeIds)
     .description('remove these brokers; they must have no replicas')
     .addHelpText('after', example('kafka-lab broker remove 3'))
@@ -136,6 +142,7 @@ function addConfigCommand(command: Command, role: Role, context: CliContext): vo
   const exampleId = role === 'broker' ? '1' : '101';
   command
     .command('config')
+    .purpose('reads', { on: 'node' })
     .argument('<id>', `id of a ${role}`, nodeId)
     .description(
       role === 'broker'
@@ -150,6 +157,7 @@ function addConfigCommand(command: Command, role: Role, context: CliContext): vo
 function addQuorumCommands(controller: Command, context: CliContext): void {
   controller
     .command('add')
+    .purpose('changes')
     .description('start a new controller; kafka-metadata-quorum add-controller then makes it a voter')
     .addHelpText(
       'after',

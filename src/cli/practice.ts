@@ -26,6 +26,7 @@ export function addPracticeCommand(program: Command, context: CliContext): void 
   const subjectHelp = 'topics, configs, brokers, elections, groups, records or moves; or an id, a file or a folder';
   const practice = program
     .command('practice')
+    .purpose('reads')
     .description("practise Kafka's commands from memory, in ten short exercises")
     .enablePositionalOptions()
     .argument('[subject...]', subjectHelp)
@@ -43,6 +44,7 @@ export function addPracticeCommand(program: Command, context: CliContext): void 
   const add = (name: string, description: string, words = name) =>
     practice
       .command(name)
+      .purpose('reads')
       .description(description)
       .addOption(formatOption())
       .addHelpText('after', example(`kafka-lab practice ${words}`));

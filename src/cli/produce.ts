@@ -15,6 +15,7 @@ const maxProducerEpoch = 2 ** 15 - 1;
 export function addProduceCommand(program: Command, context: CliContext): void {
   program
     .command('produce')
+    .purpose('changes', { on: 'topic', onCount: 1, targets: ['partition'] })
     .argument('<topic>', 'topic to write to')
     .argument('<value...>', 'one record for each value')
     .description('write records; with --transactional-id, write them in one transaction')

@@ -29,6 +29,7 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
     );
   rehearse
     .command('lose')
+    .purpose('reads', { on: 'node' })
     .argument('[id...]', 'ids of the brokers that die at the same time', nodeIds)
     .description('show which partitions go offline, refuse writes or lose records if brokers die')
     .option('--rack <name>', 'all brokers of this rack die', (rack, earlier: readonly string[] = []) => [
@@ -42,6 +43,7 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
     .action((ids: readonly number[], options: LossOptions) => rehearseLoss(context, ids, options));
   rehearse
     .command('restart')
+    .purpose('reads', { on: 'node' })
     .argument('[id...]', 'ids of the brokers in the order of the restart; default: all running brokers by id', nodeIds)
     .description('restart the brokers one after another, and show what is interrupted meanwhile')
     .option('--safe-order', 'choose the order: lagging brokers first, the controller last')
@@ -59,6 +61,7 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
     .action((ids: readonly number[], options: RehearseOptions) => rehearseRestart(context, ids, options));
   rehearse
     .command('reassign')
+    .purpose('reads')
     .argument('<plan>', 'the file for --reassignment-json-file of kafka-reassign-partitions')
     .description('show whether a reassignment completes, how much it copies and how long it takes')
     .option('--throttle <bytes>', 'bytes per second that each broker may send and receive', wholeNumber(1))

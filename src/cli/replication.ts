@@ -16,6 +16,7 @@ export function addReplicationCommand(program: Command, context: CliContext): vo
     .addHelpText('after', example('kafka-lab replication show orders-0'));
   replication
     .command('show')
+    .purpose('reads', { on: 'partition' })
     .argument('<topic-partition>', 'such as orders-0', partitionName)
     .description('draw the log of each replica with its end offset (LEO) and high watermark (HW)')
     .addOption(formatOption())
@@ -27,18 +28,21 @@ export function addReplicationCommand(program: Command, context: CliContext): vo
   ] as const) {
     replication
       .command(mode)
+      .purpose('changes')
       .description(description)
       .addHelpText('after', example(`kafka-lab replication ${mode}`))
       .action(() => setReplicationMode(context, mode));
   }
   replication
     .command('catch-up')
+    .purpose('changes', { on: 'duration' })
     .argument('<duration>', 'such as 45s; 0s means at once, as in a new cluster', parseCatchUpTime)
     .description('let a broker that starts need this long to return to the ISRs, as in a busy cluster')
     .addHelpText('after', example('kafka-lab replication catch-up 45s'))
     .action((durationMs: number) => chooseCatchUpTime(context, durationMs));
   replication
     .command('load')
+    .purpose('changes', { on: 'topic' })
     .argument('[topics...]', 'the topics to write to')
     .description('write to each partition with acks=all while the clock moves, as in a busy cluster')
     .option('--off', 'end the load of these topics, or of all')

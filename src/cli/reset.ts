@@ -7,6 +7,7 @@ import { example } from './help';
 export function addResetCommand(program: Command, context: CliContext): void {
   program
     .command('reset')
+    .purpose('changes')
     .description('return to the state after init or import; all later changes are lost')
     .option('--yes', 'do not ask for confirmation')
     .addHelpText('after', example('kafka-lab reset --yes'))

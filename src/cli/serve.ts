@@ -9,6 +9,7 @@ import { example } from './help';
 export function addServeCommand(program: Command, context: CliContext): void {
   program
     .command('serve')
+    .purpose('changes')
     .description('open the ports of the brokers, so that any Kafka client can connect')
     .option('--read-only', 'clients can read, but not change anything')
     .option('--listen <address>', 'open the ports on this address', '127.0.0.1')

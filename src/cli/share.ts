@@ -12,6 +12,7 @@ import { example } from './help';
 export function addShareCommand(program: Command, context: CliContext): void {
   program
     .command('share')
+    .purpose('reads')
     .description('print a link that contains the cluster, or names a lab or a drill')
     .option('--site <address>', 'address of the site that opens the link; default: KAFKA_LAB_SITE')
     .addOption(new Option('--lab [lab]', "a lab's number or id; default: the active lab").conflicts('drill'))
@@ -30,6 +31,7 @@ export function addShareCommand(program: Command, context: CliContext): void {
 export function addOpenCommand(program: Command, context: CliContext): void {
   program
     .command('open')
+    .purpose('reads')
     .argument('[link...]', 'a link, - for standard input, or the name of an opened link; default: list them')
     .description('load a link of kafka-lab share; your own work stays as it is')
     .option('--yes', 'run the commands without asking')

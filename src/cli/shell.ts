@@ -9,6 +9,7 @@ import { example } from './help';
 export function addShellCommand(program: Command, context: CliContext): void {
   program
     .command('shell')
+    .purpose('reads')
     .description('open a prompt with all tools, or run the commands of a file in one process')
     .argument('[file]', 'a script for bash')
     .argument('[argument...]', 'arguments of the script')

@@ -19,6 +19,7 @@ export function addSnapshotCommand(program: Command, context: CliContext): void 
     .addHelpText('after', example('kafka-lab snapshot save before-the-failure'));
   snapshot
     .command('save')
+    .purpose('reads', { on: 'snapshot' })
     .argument('<name>', 'letters, digits, dots, dashes and underscores', snapshotName)
     .description('save the cluster as it is now')
     .option('--force', 'replace a snapshot with this name')
@@ -26,18 +27,21 @@ export function addSnapshotCommand(program: Command, context: CliContext): void 
     .action((name: string, options: { readonly force?: boolean }) => takeSnapshot(context, name, options));
   snapshot
     .command('restore')
+    .purpose('changes', { on: 'snapshot' })
     .argument('<name>', 'a name from kafka-lab snapshot list', snapshotName)
     .description('return to a snapshot; all later changes are lost')
     .addHelpText('after', example('kafka-lab snapshot save healthy', 'kafka-lab snapshot restore healthy'))
     .action((name: string) => returnToSnapshot(context, name));
   snapshot
     .command('list')
+    .purpose('reads')
     .description('list the snapshots of this cluster')
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab snapshot list'))
     .action((options: FormatOption) => listSnapshots(context, options));
   snapshot
     .command('delete')
+    .purpose('reads', { on: 'snapshot' })
     .argument('<name>', 'a name from kafka-lab snapshot list', snapshotName)
     .description('delete a snapshot')
     .addHelpText('after', example('kafka-lab snapshot save healthy', 'kafka-lab snapshot delete healthy'))

@@ -9,6 +9,7 @@ import { example } from './help';
 export function addStatusCommand(program: Command, context: CliContext): void {
   program
     .command('status')
+    .purpose('reads', { targets: ['topic'] })
     .description('show problems, brokers, partitions, groups and the latest events')
     .option('--all', "list all partitions, also those of Kafka's own topics")
     .option('--problems', 'list only partitions with problems')

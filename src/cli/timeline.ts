@@ -8,6 +8,7 @@ import { example } from './help';
 export function addTimelineCommand(program: Command, context: CliContext): void {
   program
     .command('timeline')
+    .purpose('reads', { targets: ['topic'] })
     .description('show leaders and ISRs over time, as text, as a picture, or as a web page')
     .option('--topic <pattern>', 'only these topics: a name, a list with commas, or a regular expression', topicPattern)
     .option('--svg <file>', 'write an SVG picture to this file')

@@ -36,6 +36,7 @@ export function addToleranceCommand(program: Command, context: CliContext): void
   ];
   const command = program
     .command('tolerance')
+    .purpose('reads')
     .argument('[topic]', 'a topic or a partition of your cluster; default: all partitions')
     .description('find the fewest failures that stop writes or lose an acknowledged record')
     .addOption(new Option('--acks <acks>', "the producer's acks: all or 1").argParser(awaitedAcks).default(-1, 'all'))

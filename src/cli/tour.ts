@@ -11,6 +11,7 @@ import { promptOf } from './shell';
 export function addTourCommand(program: Command, context: CliContext): void {
   program
     .command('tour')
+    .purpose('reads')
     .description('show a first lesson on a temporary cluster, step by step')
     .addOption(
       new Option('--profile <profile>', "Kafka's version and mode")

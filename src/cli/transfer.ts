@@ -8,6 +8,7 @@ import { example } from './help';
 export function addExportCommand(program: Command, context: CliContext): void {
   program
     .command('export')
+    .purpose('reads')
     .argument('<file>', 'the new file')
     .description('write the whole cluster, or the active lab, into a file')
     .option('--force', 'replace an earlier export; other files are never replaced')
@@ -19,6 +20,7 @@ export function addExportCommand(program: Command, context: CliContext): void {
 export function addImportCommand(program: Command, context: CliContext): void {
   program
     .command('import')
+    .purpose('changes')
     .argument('<file>', 'a file that kafka-lab export wrote')
     .description('load an exported cluster into this folder, or continue an exported lab')
     .option('--force', 'replace the existing cluster')

@@ -8,6 +8,7 @@ import { example } from './help';
 export function addUndoCommand(program: Command, context: CliContext): void {
   program
     .command('undo')
+    .purpose('changes')
     .argument('[n]', 'number of commands to take back', wholeNumber(1), 1)
     .description('take back the last command that changed the cluster; Kafka itself has no undo')
     .addHelpText('after', example('kafka-lab broker kill 1', 'kafka-lab undo'))
@@ -18,6 +19,7 @@ export function addUndoCommand(program: Command, context: CliContext): void {
 export function addRedoCommand(program: Command, context: CliContext): void {
   program
     .command('redo')
+    .purpose('changes')
     .argument('[n]', 'number of commands to repeat', wholeNumber(1), 1)
     .description('repeat the command that undo took back last')
     .addHelpText('after', example('kafka-lab broker kill 1', 'kafka-lab undo', 'kafka-lab redo'))

@@ -9,6 +9,7 @@ import { example } from './help';
 export function addVerifyCommand(program: Command, context: CliContext): void {
   program
     .command('verify')
+    .purpose('reads')
     .description("check that the cluster's state is consistent")
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab verify && echo all is well'))

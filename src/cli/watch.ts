@@ -7,6 +7,7 @@ import { example } from './help';
 export function addWatchCommand(program: Command, context: CliContext): void {
   program
     .command('watch')
+    .purpose('reads')
     .description('show the status in a second terminal and follow every change')
     .addHelpText('after', example('kafka-lab watch'))
     .action(() => watchCluster(context));

@@ -16,6 +16,7 @@ interface WebOptions {
 export function addWebCommand(program: Command, context: CliContext): void {
   program
     .command('web')
+    .purpose('changes', { targets: ['topic'] })
     .description('show the cluster as a web page that follows every change')
     .option('--port <n>', 'port on this computer; 0 selects a free one', portNumber, 0)
     .option('--read-only', 'show no buttons that change the cluster')

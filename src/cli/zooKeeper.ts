@@ -19,6 +19,7 @@ export function addZooKeeperCommand(program: Command, context: CliContext): void
   for (const [change, description] of subcommands)
     zooKeeper
       .command(change)
+      .purpose('changes')
       .description(description)
       .addOption(afterOption())
       .addHelpText('after', example(`kafka-lab zookeeper ${change}`))

@@ -44,7 +44,8 @@ type ProfileFacts<Facts> = Readonly<
   { '2.8-zk': Facts } & Partial<Record<`${KafkaRelease}-${'zk' | 'kraft'}`, Partial<Facts>>>
 >;
 
-const releases = profileIds.map((id) => id.slice(0, id.indexOf('-')) as Release);
+/** The release of each profile, oldest first. */
+export const releases: readonly Release[] = profileIds.map((id) => id.slice(0, id.indexOf('-')) as Release);
 const kafkaProfiles = kafkaReleases.flatMap((release) => [`${release}-zk`, `${release}-kraft`]);
 
 /** The value for each simulated release. The table lists only the releases that changed the value. */

@@ -67,21 +67,12 @@ class ParseRun {
       if (argument.defaultValue !== undefined) this.values.set(argumentName(argument), argument.defaultValue);
     }
     while (this.index < this.words.length) {
-      const word = this.words[this.index]!;
-      if (word === '--' && !this.isAfterSeparator) {
-        this.isAfterSeparator = true;
-        this.index++;
-      } else if (this.isFlag()) {
-        this.parseFlag(path, used);
-      } else if (parser.commands !== undefined && !this.isAfterSeparator) {
-        this.checkRequired(path, used);
-        this.parseCommand(path, word);
-        return;
-      } else if (parser.positional && this.addPositional(path, parser.positional, word)) {
-        this.index++;
-      } else {
-        this.reading?.strayAt.push(this.index);
-        this.stop(argparseError(path, `unrecognized arguments: '${this.words.slice(this.index).join(' ')}'`));
+      const at = this.index;
+      try {
+        if (this.parseWord(path, used) === 'ended') return;
+      } catch (stopped) {
+        if (!(stopped instanceof ParseStopped && this.reading?.skipsMistakes)) throw stopped;
+        this.index = Math.max(this.index, at + 1);
       }
     }
     const { positional } = parser;
@@ -89,6 +80,28 @@ class ParseRun {
       positional && !this.values.has(positional.name) && ['one', 'at-least-one'].includes(positional.wordCount);
     if (parser.commands !== undefined || lacksWords) this.stop(argparseError(path, 'too few arguments'));
     this.checkRequired(path, used);
+  }
+
+  /** A command ends this parser's work, because the command's parser reads all other words. */
+  private parseWord(path: ParserPath, used: Set<ArgparseArgument>): 'ended' | undefined {
+    const { parser } = path;
+    const word = this.words[this.index]!;
+    if (word === '--' && !this.isAfterSeparator) {
+      this.isAfterSeparator = true;
+      this.index++;
+    } else if (this.isFlag()) {
+      this.parseFlag(path, used);
+    } else if (parser.commands !== undefined && !this.isAfterSeparator) {
+      this.checkRequired(path, used);
+      this.parseCommand(path, word);
+      return 'ended';
+    } else if (parser.positional && this.addPositional(path, parser.positional, word)) {
+      this.index++;
+    } else {
+      this.reading?.strayAt.push(this.index);
+      this.stop(argparseError(path, `unrecognized arguments: '${this.words.slice(this.index).join(' ')}'`));
+    }
+    return undefined;
   }
 
   /** Stores a word that belongs to no option. Returns false if there are too many of them. */
@@ -125,6 +138,7 @@ class ParseRun {
       const hints = suggestions(word, names, (name) => name);
       return this.stop(argparseError(path, `invalid choice: '${word}' (choose from ${choices})`, hints));
     }
+    if (this.reading) this.reading.command = { name: parser.name, at: this.index };
     this.index++;
     this.command = parser.name;
     this.parse({ prog: path.prog, parents: [...path.parents, path.parser], parser });

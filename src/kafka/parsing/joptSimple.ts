@@ -147,6 +147,7 @@ export function parseJopt(
     const [, givenName = '', inlineValue] = /^--?([^=]*)(?:=(.*))?$/s.exec(word)!;
     const option = optionsByName.get(givenName);
     if (option === undefined) {
+      if (reading?.skipsMistakes) continue;
       if (reading) reading.unknownAt = at;
       // One hyphen starts a group of one-letter options. Kafka's tools have none, so the first letter is unknown.
       const unknown = word.startsWith('--') ? givenName : word.charAt(1);
@@ -175,7 +176,7 @@ export function parseJopt(
     else occurrences.push(...splitList(argument, value).map((token) => ({ name, argument: token })));
   }
   const optionSet = new OptionSet(optionsByName, occurrences);
-  if (optionSet.has('help') || optionSet.has('version')) return ok(optionSet);
+  if (reading?.skipsMistakes || optionSet.has('help') || optionSet.has('version')) return ok(optionSet);
   return unmetCondition(options, optionSet) ?? ok(optionSet);
 }
 

@@ -9,10 +9,16 @@ export interface GivenOption {
   readonly valueAt?: number;
 }
 
+export type Grammar = readonly JoptOption[] | ArgparseParser;
+
 /** What a parser has made of each word, as far as it has come. Kafka has nothing like it. The hints need it. */
 export interface Reading {
   readonly argv: readonly string[];
-  readonly grammar: readonly JoptOption[] | ArgparseParser;
+  readonly grammar: Grammar;
+  /** The parser goes on after a word that it refuses. Its result then means nothing. */
+  readonly skipsMistakes?: true;
+  /** The subcommand by its full name, and the index of its word. */
+  command?: { readonly name: string; readonly at: number };
   /** An option with several values is here once for each. */
   readonly given: GivenOption[];
   /** The indexes of the words that belong to no option. joptsimple ignores them, and argparse4j stops at the first. */

@@ -1,3 +1,4 @@
+import type { Purpose } from '../../base/typedCall';
 import type { ArgparseGroup } from '../parsing/argparseParser';
 import { flag, long, text, withConditions } from '../parsing/joptOption';
 
@@ -69,3 +70,17 @@ export const extraResetOptions = [
   long('shift-by', 'number-of-offsets', 'Add this number to the offsets. It may be negative.'),
   flag('export', 'Print the result of --reset-offsets as CSV.'),
 ] as const;
+
+/** What the tools for consumer, share and streams groups do. Without --execute, --reset-offsets only shows a plan. */
+export const groupToolPurpose: Purpose = {
+  actions: {
+    list: 'reads',
+    describe: 'reads',
+    'reset-offsets': 'reads',
+    delete: 'changes',
+    'delete-offsets': 'changes',
+    execute: 'changes',
+  },
+  effect: 'reads',
+  targets: ['group', 'topic'],
+};

@@ -2,6 +2,7 @@ import type { Profile } from '../../../base/profiles/profile';
 import { type ArgparseParser, argumentName, argumentsOf, takesValue } from '../../../kafka/parsing/argparseParser';
 import type { ParseOutcome } from '../../../kafka/parsing/parseOutcome';
 import type { GivenOption, Reading } from '../../../kafka/parsing/reading';
+import { readToolCall } from '../../../kafka/tools/readToolCall';
 import { missingToolMessage, tools } from '../../../kafka/tools/registry';
 import { parseOnly } from '../../../kafka/tools/withoutCluster';
 import { refusalOf } from '../../common/command/toolWatcher';
@@ -63,16 +64,26 @@ export class Call {
     return ('arguments' in grammar && grammar.commands?.parsers.map(({ name }) => name)) || [];
   }
 
-  /** The index of the subcommand, or -1. */
+  /** The index of the subcommand, or -1. It also looks at the words that the parser has not reached. */
   get commandAt(): number {
-    return this.argv.findIndex((word) => this.commands.includes(word));
+    return this.reading.command?.at ?? this.argv.findIndex((word) => this.commands.includes(word));
+  }
+
+  /** The full name of the subcommand. */
+  private get command(): string | undefined {
+    return this.reading.command?.name ?? this.argv[this.commandAt];
+  }
+
+  /** Whether the command may change the cluster. */
+  get changes(): boolean {
+    return readToolCall(this.tool, this.words.slice(1)).changes;
   }
 
   /** The options of the tool, and of its subcommand. Without a subcommand, those of all. */
   get options(): readonly KnownOption[] {
     const { grammar } = this.reading;
     if ('arguments' in grammar) {
-      const chosen = this.argv[this.commandAt];
+      const chosen = this.command;
       const parsers = (grammar.commands?.parsers ?? []).filter(({ name }) => name === (chosen ?? name));
       return [...optionsOf(grammar), ...parsers.flatMap((parser) => optionsOf(parser, parser.name))];
     }
@@ -98,7 +109,7 @@ export class Call {
 
   /** Whether the parser has read all these options or subcommands, such as "reset-offsets execute". */
   does(action: string): boolean {
-    const given = [this.argv[this.commandAt], ...this.reading.given.map(({ name }) => name)];
+    const given = [this.command, ...this.reading.given.map(({ name }) => name)];
     return action.split(' ').every((name) => given.includes(name));
   }
 

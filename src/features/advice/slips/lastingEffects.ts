@@ -86,13 +86,3 @@ export function nameAtTopic({ profile }: Call, { level, name }: TypedSetting): s
   if (level !== 'broker') return level === 'topic' ? name : undefined;
   return [...configCatalog(profile.id).topic.values()].find(({ brokerConfigName }) => brokerConfigName === name)?.name;
 }
-
-/** Whether the command leaves all topics and groups as they are. */
-export function onlyReads(call: Call): boolean {
-  if (call.tool === 'kafka-console-consumer') {
-    const mayHaveGroup = ['group', 'consumer.config', 'command-config'].some((name) => call.does(name));
-    return !mayHaveGroup && !settingsOf(call).some(({ name }) => name === 'group.id');
-  }
-  if (call.does('reset-offsets')) return !call.does('execute');
-  return call.tool === 'kafka-get-offsets' || ['describe', 'list', 'generate'].some((name) => call.does(name));
-}

@@ -9,7 +9,6 @@ import { offsetProblems } from '../../views/status/offsetProblems';
 import type { Call, OptionWithValue } from './call';
 import { guessed, withGuessedObject } from './correction';
 import { topicOptionOf } from './jobs';
-import { onlyReads } from './lastingEffects';
 import { entityOf } from './settingPlaces';
 import { type Situation, type Slip, withSimilar } from './slip';
 
@@ -83,7 +82,7 @@ function* patternSlips(call: Call, option: OptionWithValue, view: StoredCluster)
     if (meant === value || matchesSome(value) || !matchesSome(meant)) return;
     let text: Phrase = ['--{0} takes a regular expression here, in which .* stands for any text.', name];
     const internalTopics = view.topics().filter((topic) => isInternalTopic(topic.name));
-    if (!onlyReads(call) && matchesSome(meant, internalTopics))
+    if (call.changes && matchesSome(meant, internalTopics))
       text = ["{0} Careful, {1} also matches Kafka's internal topics.", text, meant];
     return yield { text, mended: withGuessedObject(call.withValue(option, meant)) };
   }

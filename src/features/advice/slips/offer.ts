@@ -5,7 +5,7 @@ import type { ClusterView } from '../../../sim/model/turn';
 import { shortError } from '../../common/command/toolWatcher';
 import type { Call, Words } from './call';
 import type { Certainty } from './correction';
-import { lastingEffectOf, onlyReads } from './lastingEffects';
+import { lastingEffectOf } from './lastingEffects';
 import { settingsOf } from './settingPlaces';
 import { widerTargetsOf } from './targets';
 import { type TrialPlan, trialPlanOf } from './trialPlan';
@@ -30,7 +30,7 @@ export async function offerOf(
   certainties: readonly Certainty[],
   cluster: { readonly view: ClusterView; readonly trial: Trial } | undefined,
 ): Promise<Offer> {
-  if (certainties.includes('guessed-object') && !onlyReads(call)) return {};
+  if (certainties.includes('guessed-object') && call.changes) return {};
   const effect = lastingEffectOf(call, cluster?.view);
   const warning = (sentence: 'Careful, this {0}.' | 'Careful, such a command {0}.'): Phrase | undefined => {
     // A new topic has no records to lose.

@@ -4,6 +4,7 @@ import { scalaSetOrder } from '../../../base/jvm/scalaOrder';
 import { factsByRelease } from '../../../base/profiles/releases';
 import { type AclOperation, type AclResourceType, aclOperations } from '../../../base/protocol/security';
 import { defaultOptions, flag, text } from '../../parsing/joptOption';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 
 const commonOptions = [
   ...defaultOptions,
@@ -242,3 +243,10 @@ export const versions = factsByRelease<AclsVersion>({
   },
   '4.3': { skipsExistingAcls: true },
 });
+
+export const syntax: ToolSyntax = {
+  grammar: (release) => versions[release].options,
+  actions: { list: 'reads', add: 'changes', remove: 'changes' },
+  effect: 'reads',
+  targets: ['topic', 'group'],
+};

@@ -1,5 +1,6 @@
 import { byRelease } from '../../../base/profiles/releases';
 import type { ArgparseArgument, ArgparseCommand, ArgparseGroup, ArgparseParser } from '../../parsing/argparseParser';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 
 // The help texts are those of the real tool, including their typing errors.
 const description = 'The Kafka cluster tool.';
@@ -95,3 +96,17 @@ export const versions = byRelease<ClusterVersion>({
   '4.3': version(commandsWithListEndpoints(argumentsWithCommandConfig), { configIsDeprecated: true }),
   '4.4': version(commandsSince44(argumentsWithCommandConfig), { configIsDeprecated: true }),
 });
+
+export const syntax: ToolSyntax = {
+  grammar: (release) => versions[release].parser,
+  actions: {
+    'cluster-id': 'reads',
+    'list-endpoints': 'reads',
+    'api-versions': 'reads',
+    unregister: 'changes',
+    'unregister-controller': 'changes',
+  },
+  effect: 'reads',
+  targets: ['id'],
+  synonyms: { config: 'command-config' },
+};

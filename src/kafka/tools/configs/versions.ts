@@ -1,6 +1,8 @@
-import { factsByRelease } from '../../../base/profiles/releases';
+import { factsByRelease, releases } from '../../../base/profiles/releases';
+import type { CallOption } from '../../../base/typedCall';
 import type { CommandLine } from '../../parsing/commandLine';
 import { defaultOptions, flag, text } from '../../parsing/joptOption';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 
 const commonOptions = [
   ...defaultOptions,
@@ -217,3 +219,27 @@ export const versions = factsByRelease<ConfigsVersion>({
     checkEntityTypes: checkWithoutZooKeeper(['broker-loggers', ...commonTypes, 'client-metrics', 'groups']),
   },
 });
+
+/** Kafka pairs the types with the names in their order. Each pair becomes its short form, such as `--topic orders`. */
+function withShortEntities(options: readonly CallOption[]): readonly CallOption[] {
+  const types = options.filter(({ name }) => name === 'entity-type');
+  const names = options.filter(({ name }) => name === 'entity-name' || name === 'entity-default');
+  const shortForms = new Map<CallOption, CallOption>();
+  for (const [at, entity] of names.entries()) {
+    const type = types[at];
+    const short = versions[releases.at(-1)!].entityOptions.find(([, each]) => each === type?.value)?.[0];
+    if (!type || !short) continue;
+    const name = entity.name === 'entity-default' ? `${short}-defaults` : short;
+    shortForms.set(entity, { ...entity, name, writtenAs: [type, entity] });
+  }
+  const pairedTypes = [...shortForms.values()].map(({ writtenAs }) => writtenAs![0]);
+  return options.filter((option) => !pairedTypes.includes(option)).map((option) => shortForms.get(option) ?? option);
+}
+
+export const syntax: ToolSyntax = {
+  grammar: (release) => versions[release].options,
+  refine: (parsed) => ({ ...parsed, options: withShortEntities(parsed.options) }),
+  actions: { describe: 'reads', alter: 'changes' },
+  effect: 'reads',
+  targets: ['topic', 'broker', 'broker-logger', 'group', 'user', 'client', 'client-metrics', 'ip', 'entity-name'],
+};

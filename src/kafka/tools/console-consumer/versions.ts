@@ -1,5 +1,7 @@
 import { byRelease, factsByRelease } from '../../../base/profiles/releases';
+import type { CallOption } from '../../../base/typedCall';
 import { defaultOptions, flag, integer, long, text } from '../../parsing/joptOption';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 
 const propertyHelp = 'A property of the formatter, such as print.key=true or key.separator=:.';
 const consumerPropertyHelp = 'A configuration of the consumer, as key=value.';
@@ -129,3 +131,22 @@ export const versions = factsByRelease<ConsoleConsumerVersion>({
   },
   '4.3': { hasNewOptionNames: true, printsProtocolHint: true },
 });
+
+/** A consumer commits offsets only for a group that the user names. A file of settings may name one. */
+function mayNameGroup({ name, value }: CallOption): boolean {
+  return (
+    name === 'group' || name === 'command-config' || (name === 'command-property' && value.startsWith('group.id='))
+  );
+}
+
+export const syntax: ToolSyntax = {
+  grammar: (release) => consoleConsumerOptions[release],
+  effect: (options) => (options.some(mayNameGroup) ? 'changes' : 'reads'),
+  targets: ['topic', 'partition', 'group'],
+  synonyms: {
+    'consumer-property': 'command-property',
+    'consumer.config': 'command-config',
+    property: 'formatter-property',
+    whitelist: 'include',
+  },
+};

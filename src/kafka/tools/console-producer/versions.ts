@@ -1,6 +1,7 @@
 import { illegalArgument, type JavaException } from '../../../base/jvm/exception';
 import { byRelease, factsByRelease } from '../../../base/profiles/releases';
 import { defaultOptions, flag, integer, long, text, withConditions } from '../../parsing/joptOption';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 import { classLoadingException } from '../namedClass';
 
 const commonOptions = [
@@ -131,3 +132,16 @@ export const versions = factsByRelease<ConsoleProducerVersion>({
   },
   '4.3': { hasNewOptionNames: true },
 });
+
+export const syntax: ToolSyntax = {
+  grammar: (release) => consoleProducerOptions[release],
+  effect: 'changes',
+  targets: ['topic'],
+  synonyms: {
+    'broker-list': 'bootstrap-server',
+    'producer-property': 'command-property',
+    'producer.config': 'command-config',
+    property: 'reader-property',
+    'request-required-acks': 'acks',
+  },
+};

@@ -1,8 +1,9 @@
 import { byRelease, factsByRelease } from '../../../base/profiles/releases';
 import { defaultOptions, flag, long, text, withConditions } from '../../parsing/joptOption';
 import { javaOptionOrder, scalaOptionOrder } from '../../parsing/optionOrder';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 import type { ToolVersion } from '../../parsing/toolVersion';
-import { basicResetOptions, extraResetOptions, groupToolOptions } from '../sharedOptions';
+import { basicResetOptions, extraResetOptions, groupToolOptions, groupToolPurpose } from '../sharedOptions';
 import { newDryRunWarning, oldDryRunWarning } from './messages';
 import type { LineEnds } from './table';
 
@@ -286,3 +287,8 @@ export const outputRules = factsByRelease<OutputRules>({
   },
   '4.4': { logger: 'org.apache.kafka.tools.GroupOffsetsResetter', offsetWarningEnd: '.' },
 });
+
+export const syntax: ToolSyntax = {
+  ...groupToolPurpose,
+  grammar: (release) => consumerGroupsOptions[release],
+};

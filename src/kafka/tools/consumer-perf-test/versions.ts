@@ -1,5 +1,6 @@
 import { byRelease, factsByRelease } from '../../../base/profiles/releases';
 import { defaultOptions, flag, integer, long, text, withConditions } from '../../parsing/joptOption';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 
 const commonOptions = [
   ...defaultOptions,
@@ -92,3 +93,11 @@ export const versions = factsByRelease<ConsumerPerfTestVersion>({
   '3.9': { about, setsDefaultClientId: true, checksIntervalFirst: false },
   '4.3': { hasNewOptionNames: true, recordNoun: 'records' },
 });
+
+export const syntax: ToolSyntax = {
+  grammar: (release) => consumerPerfTestOptions[release](''),
+  // It commits offsets, also for its default group.
+  effect: 'changes',
+  targets: ['topic', 'group'],
+  synonyms: { 'broker-list': 'bootstrap-server', 'consumer.config': 'command-config', messages: 'num-records' },
+};

@@ -1,6 +1,7 @@
 import { parseCommandLine } from '../../parsing/commandLine';
 import { defaultOptions, text } from '../../parsing/joptOption';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 import type { ToolProfile } from '../../parsing/toolVersion';
 
 export interface DeleteRecordsOptions {
@@ -43,3 +44,8 @@ export function parseDeleteRecordsOptions(
     },
   });
 }
+
+export const syntax: ToolSyntax = {
+  grammar: () => options,
+  effect: 'changes',
+};

@@ -5,6 +5,7 @@ import { recordsRemainMessage, TruncatedRecordError } from '../../../base/protoc
 import type { CommittedOffset, GroupRecord } from '../../../sim/coordinators/groupRecords';
 import { kafkaException } from '../../clients/exceptions';
 import { defaultOptions, flag, integer, text } from '../../parsing/joptOption';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 import { groupKey, groupValue, scalaDumpLogGroupText } from '../groupRecordTexts';
 import { classNotFound, runtimeException } from '../javaExceptions';
 import { isExistingClassOfWrongType } from '../namedClass';
@@ -207,3 +208,8 @@ export const decoderClasses = byRelease<DecoderClasses>({
         : { ...runtimeException('Failed to load decoder class'), cause: classNotFound(className) },
   },
 });
+
+export const syntax: ToolSyntax = {
+  grammar: (release) => dumpLogOptions[release],
+  effect: 'reads',
+};

@@ -1,6 +1,7 @@
 import { factsByRelease } from '../../../base/profiles/releases';
 import type { ArgparseCommand, ArgparseParser } from '../../parsing/argparseParser';
 import { defaultOptions, flag, text } from '../../parsing/joptOption';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 import { serverOrControllerGroup } from '../sharedOptions';
 
 /** Options of kafka-features in 2.8, which uses joptsimple. */
@@ -178,3 +179,19 @@ export const versions = factsByRelease<FeaturesVersion>({
     columns: { widths: [40, 15, 15, 15], separator: '  ' },
   },
 });
+
+export const syntax: ToolSyntax = {
+  grammar: (release) => versions[release].parser ?? joptOptions,
+  actions: {
+    describe: 'reads',
+    'version-mapping': 'reads',
+    'feature-dependencies': 'reads',
+    upgrade: 'changes',
+    downgrade: 'changes',
+    disable: 'changes',
+    'upgrade-all': 'changes',
+    'downgrade-all': 'changes',
+  },
+  effect: 'reads',
+  trialOption: 'dry-run',
+};

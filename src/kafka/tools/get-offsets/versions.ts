@@ -1,5 +1,6 @@
 import { byRelease, factsByRelease } from '../../../base/profiles/releases';
 import { defaultOptions, flag, integer, long, text, withConditions } from '../../parsing/joptOption';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 
 const addresses = 'HOST1:PORT1,...,HOST3:PORT3';
 const servers = text('bootstrap-server', addresses, 'REQUIRED: brokers to connect to.');
@@ -64,3 +65,10 @@ export const versions = factsByRelease<GetOffsetsVersion>({
   '3.9': { isScala: false, specialOffsetCount: 5, specialOffsetsText: fiveSpecialOffsets },
   '4.3': { specialOffsetCount: 6, specialOffsetsText: `${fiveSpecialOffsets} / -6 or earliest-pending-upload` },
 });
+
+export const syntax: ToolSyntax = {
+  grammar: (release) => getOffsetsOptions[release],
+  effect: 'reads',
+  targets: ['topic'],
+  synonyms: { 'broker-list': 'bootstrap-server' },
+};

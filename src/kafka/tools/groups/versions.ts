@@ -1,4 +1,5 @@
 import { flag, text, withConditions } from '../../parsing/joptOption';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 
 /**
  * Options of kafka-groups, which exists since 4.0. The descriptions are the real tool's, because their length sets the
@@ -34,3 +35,9 @@ export const groupsOptions = [
 
 /** Types that --group-type accepts (org.apache.kafka.common.GroupType). */
 export const groupTypes: readonly string[] = ['classic', 'consumer', 'share', 'streams'];
+
+export const syntax: ToolSyntax = {
+  grammar: () => groupsOptions,
+  actions: { list: 'reads' },
+  effect: 'reads',
+};

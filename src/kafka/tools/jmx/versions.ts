@@ -1,6 +1,7 @@
 import { type JavaException, wrappedIn } from '../../../base/jvm/exception';
 import { byRelease } from '../../../base/profiles/releases';
 import { boolean, defaultOptions, flag, integer, text } from '../../parsing/joptOption';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 
 /** Options of all releases. The arguments are the name, the value's placeholder (except for a flag), and the help. */
 const common = [
@@ -77,3 +78,8 @@ export const jmxRules = byRelease<JmxRules>({
     missingSeparator: ',',
   },
 });
+
+export const syntax: ToolSyntax = {
+  grammar: (release) => jmxOptions[release],
+  effect: 'reads',
+};

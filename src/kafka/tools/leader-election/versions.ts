@@ -1,5 +1,6 @@
 import { byRelease, factsByRelease } from '../../../base/profiles/releases';
 import { defaultOptions, flag, integer, text } from '../../parsing/joptOption';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 import type { ElectionFileTexts } from '../electionFile';
 
 const commonOptions = [
@@ -72,3 +73,10 @@ export const versions = factsByRelease<LeaderElectionVersion>({
   },
   '4.3': { deprecatesAdminConfig: true },
 });
+
+export const syntax: ToolSyntax = {
+  grammar: (release) => leaderElectionOptions[release],
+  effect: 'changes',
+  targets: ['topic', 'partition', 'election-type'],
+  synonyms: { 'admin.config': 'command-config' },
+};

@@ -1,5 +1,6 @@
 import { byRelease, factsByRelease } from '../../../base/profiles/releases';
 import { defaultOptions, flag, text } from '../../parsing/joptOption';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 
 const options = [
   ...defaultOptions,
@@ -30,3 +31,9 @@ export const versions = factsByRelease<LogDirsVersion>({
   '2.8': { isScala: true },
   '3.9': { isScala: false },
 });
+
+export const syntax: ToolSyntax = {
+  grammar: (release) => logDirsOptions[release],
+  actions: { describe: 'reads' },
+  effect: 'reads',
+};

@@ -1,5 +1,6 @@
 import { factsByRelease } from '../../../base/profiles/releases';
 import type { ArgparseArgument, ArgparseParser } from '../../parsing/argparseParser';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 import { serverOrControllerGroup } from '../sharedOptions';
 
 const dryRun = {
@@ -104,3 +105,11 @@ export const versions = factsByRelease<MetadataQuorumVersion>({
   },
   '4.4': { parser: parserOf(commandConfig41, unregister), missingFileText: 'does not exist.', gapAfterVerb: ' ' },
 });
+
+export const syntax: ToolSyntax = {
+  grammar: (release) => versions[release].parser,
+  actions: { describe: 'reads', 'add-controller': 'changes', 'remove-controller': 'changes' },
+  effect: 'reads',
+  trialOption: 'dry-run',
+  targets: ['controller-id'],
+};

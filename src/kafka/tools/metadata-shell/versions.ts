@@ -1,5 +1,6 @@
 import { factsByRelease } from '../../../base/profiles/releases';
 import type { ArgparseCommand, ArgparseParser, ArgparsePositional } from '../../parsing/argparseParser';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 
 const command = { name: 'command', wordCount: 'any', help: 'The command to run.' } as const;
 
@@ -107,3 +108,15 @@ export const commands: readonly ArgparseCommand[] = [
 export const nonInteractiveCommands: readonly ArgparseCommand[] = commands.filter(({ name }) =>
   ['cat', 'find', 'ls', 'tree'].includes(name),
 );
+
+export const syntax: ToolSyntax = {
+  grammar: (release) => versions[release].parser,
+  // The words after the options are a command of the shell.
+  refine: ({ options, strayWords }) => ({
+    options,
+    verbs: strayWords.slice(0, 1),
+    operands: strayWords.slice(1),
+    strayWords: [],
+  }),
+  effect: 'reads',
+};

@@ -1,6 +1,7 @@
 import { byRelease } from '../../../base/profiles/releases';
 import { defaultOptions, flag, long, text, withConditions } from '../../parsing/joptOption';
-import { basicResetOptions, extraResetOptions, groupToolOptions } from '../sharedOptions';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
+import { basicResetOptions, extraResetOptions, groupToolOptions, groupToolPurpose } from '../sharedOptions';
 
 const common = [...defaultOptions, ...groupToolOptions] as const;
 
@@ -73,3 +74,14 @@ export const groupKinds = byRelease({
   },
   '4.3': latestTools,
 });
+
+export const shareGroupsSyntax: ToolSyntax = {
+  ...groupToolPurpose,
+  grammar: (release) => groupKinds[release].share.options,
+};
+
+export const streamsGroupsSyntax: ToolSyntax = {
+  ...groupToolPurpose,
+  grammar: (release) => groupKinds[release].streams.options,
+  targets: ['group', 'input-topic'],
+};

@@ -1,6 +1,7 @@
 import { parseCommandLine } from '../../parsing/commandLine';
 import { defaultOptions, text, withConditions } from '../../parsing/joptOption';
 import type { ParseOutcome } from '../../parsing/parseOutcome';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 import type { ToolProfile } from '../../parsing/toolVersion';
 
 export interface PreferredReplicaElectionOptions {
@@ -59,3 +60,9 @@ export function parsePreferredReplicaElectionOptions(
     },
   });
 }
+
+export const syntax: ToolSyntax = {
+  grammar: () => options,
+  effect: 'changes',
+  synonyms: { 'admin.config': 'command-config' },
+};

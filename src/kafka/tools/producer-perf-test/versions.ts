@@ -1,6 +1,7 @@
 import { factsByRelease } from '../../../base/profiles/releases';
 import { integer, long, text } from '../../parsing/argparseOption';
 import type { ArgparseArgument, ArgparseParser } from '../../parsing/argparseParser';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 
 const topic = text('--topic', 'TOPIC', 'topic to write to', { required: true });
 const numRecords = long('--num-records', 'NUM-RECORDS', 'how many records to write', { required: true });
@@ -145,3 +146,10 @@ export const versions = factsByRelease<PerfTestVersion>({
   },
   '4.4': { parser: parserOf(...arguments43, ...keyArguments) },
 });
+
+export const syntax: ToolSyntax = {
+  grammar: (release) => versions[release].parser,
+  effect: 'changes',
+  targets: ['topic'],
+  synonyms: { 'producer-props': 'command-property', 'producer.config': 'command-config' },
+};

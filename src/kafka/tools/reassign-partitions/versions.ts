@@ -1,6 +1,7 @@
 import type { JsonMessageStyle } from '../../../base/jvm/kafkaJson';
 import { byRelease, factsByRelease } from '../../../base/profiles/releases';
 import { defaultOptions, flag, long, text } from '../../parsing/joptOption';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 
 const commonOptions = [
   ...defaultOptions,
@@ -128,3 +129,10 @@ export const versions = factsByRelease<ReassignVersion>({
   },
   '4.3': { showsLogDirs: true },
 });
+
+export const syntax: ToolSyntax = {
+  grammar: (release) => reassignPartitionsOptions[release],
+  // --verify removes the throttles of a finished reassignment.
+  actions: { generate: 'reads', list: 'reads', execute: 'changes', verify: 'changes', cancel: 'changes' },
+  effect: 'reads',
+};

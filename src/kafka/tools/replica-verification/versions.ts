@@ -1,5 +1,6 @@
 import { byRelease, factsByRelease } from '../../../base/profiles/releases';
 import { defaultOptions, integer, long, text } from '../../parsing/joptOption';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 
 const commonOptions = [
   ...defaultOptions,
@@ -47,3 +48,9 @@ export const versions = factsByRelease<ReplicaVerificationVersion>({
     startMessageEnd: '',
   },
 });
+
+export const syntax: ToolSyntax = {
+  grammar: (release) => replicaVerificationOptions[release],
+  effect: 'reads',
+  synonyms: { 'broker-list': 'bootstrap-server', 'topic-white-list': 'topics-include' },
+};

@@ -1,11 +1,6 @@
 import type { Tool, ToolContext } from '../tool';
+import { fromClassOn } from './options';
 import { deprecatedClasses, mainClasses } from './versions';
-
-/** Options of kafka-run-class.sh, which come before the class name. An option with a value takes two words. */
-const wordCountOfScriptOption: ReadonlyMap<string, number> = new Map([
-  ['-name', 2],
-  ['-loggc', 1],
-]);
 
 const deprecationWarning =
   "WARNING: The 'kafka.tools' package is deprecated and will change to 'org.apache.kafka.tools' in the " +
@@ -21,9 +16,7 @@ const streamsDemo =
  */
 export function runClass(findTool: (name: string, context: ToolContext) => Promise<Tool> | string): Tool {
   return async (context) => {
-    let at = 0;
-    while (wordCountOfScriptOption.has(context.argv[at] ?? '')) at += wordCountOfScriptOption.get(context.argv[at]!)!;
-    const [mainClass, ...argv] = context.argv.slice(at);
+    const [mainClass, ...argv] = fromClassOn(context.argv);
     if (mainClass === undefined) {
       context.out('USAGE: kafka-run-class.sh [-daemon] [-name servicename] [-loggc] classname [opts]');
       return 1;

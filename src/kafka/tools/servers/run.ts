@@ -1,7 +1,7 @@
 import { parseProperties } from '../../../base/jvm/properties';
 import { err, ok } from '../../../base/result';
 import { usageLines } from '../../parsing/commandLine';
-import { flag, type JoptOption, text } from '../../parsing/joptOption';
+import type { JoptOption } from '../../parsing/joptOption';
 import { parseJopt } from '../../parsing/joptSimple';
 import { parseKeyValues } from '../../parsing/keyValues';
 import { versionLines } from '../../parsing/toolVersion';
@@ -9,14 +9,9 @@ import { loadProperties } from '../inputFiles';
 import { printLines } from '../output';
 import { Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
+import { splitDaemon, startOptions, stopOptionsIn } from './options';
 import type { KafkaStart } from './servers';
 import { versions } from './versions';
-
-/** The start scripts accept -daemon only as their first argument. */
-function splitDaemon(argv: readonly string[]): { readonly isDaemon: boolean; readonly args: readonly string[] } {
-  const isDaemon = argv[0] === '-daemon';
-  return { isDaemon, args: isDaemon ? argv.slice(1) : argv };
-}
 
 /** kafka-server-start.sh and its main class, kafka.Kafka. */
 export const kafkaServerStart: Tool = async (context) => {
@@ -26,10 +21,7 @@ export const kafkaServerStart: Tool = async (context) => {
     return 1;
   }
   const { isDaemon, args } = splitDaemon(argv);
-  const options = [
-    text('override', '', versions[profile.toolVersion].overrideDescription),
-    flag('version', 'Print version information and exit.'),
-  ];
+  const options = startOptions(profile.toolVersion);
   // A daemon's output goes to a file, and the script's exit code does not depend on the daemon.
   const exitWithUsage = (message: string): number => {
     if (isDaemon && !context.isTerminal) return 0;
@@ -71,8 +63,8 @@ function readSettings(
 /** kafka-server-stop.sh. It compares the options with the text of the lines node.id and process.roles. */
 export const kafkaServerStop: Tool = async (context) => {
   const args = versions[context.profile.toolVersion].canSelectNodes ? context.argv : [];
-  const valueOf = (option: string) => args.find((word) => word.startsWith(`${option}=`))?.split('=')[1];
-  const [nodeId, role] = [valueOf('--node-id'), valueOf('--process-role')];
+  const valueOf = (option: string) => stopOptionsIn(args).find(({ name }) => name === option)?.value;
+  const [nodeId, role] = [valueOf('node-id'), valueOf('process-role')];
   if (nodeId && role)
     context.out('When both node-id and process-role are provided, the value for node-id will take precedence');
   const servers = await context.openServers();

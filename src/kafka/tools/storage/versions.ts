@@ -1,5 +1,6 @@
 import { factsByRelease } from '../../../base/profiles/releases';
 import type { ArgparseArgument, ArgparseCommand, ArgparseParser } from '../../parsing/argparseParser';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 
 const config = { flags: ['--config', '-c'], required: true, help: 'server.properties of the node.' } as const;
 const clusterId = { flags: ['--cluster-id', '-t'], required: true, help: 'Id of the cluster.' } as const;
@@ -150,3 +151,15 @@ export const versions = factsByRelease<StorageVersion>({
 
 /** The first metadata.version that can store the users of --add-scram. */
 export const firstScramVersion = '3.5-IV2';
+
+export const syntax: ToolSyntax = {
+  grammar: (release) => versions[release].parser,
+  actions: {
+    info: 'reads',
+    'random-uuid': 'reads',
+    'version-mapping': 'reads',
+    'feature-dependencies': 'reads',
+    format: 'changes',
+  },
+  effect: 'reads',
+};

@@ -1,6 +1,7 @@
 import { javaStringHash } from '../../../base/jvm/hashOrder';
 import { byRelease, factsByRelease } from '../../../base/profiles/releases';
 import { defaultOptions, flag, integer, text } from '../../parsing/joptOption';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 
 const commonOptions = [
   ...defaultOptions,
@@ -122,3 +123,10 @@ export const versions = factsByRelease<TopicsVersion>({
     missingTopicText: (name) => name,
   },
 });
+
+export const syntax: ToolSyntax = {
+  grammar: (release) => topicsOptions[release],
+  actions: { list: 'reads', describe: 'reads', create: 'changes', alter: 'changes', delete: 'changes' },
+  effect: 'reads',
+  targets: ['topic'],
+};

@@ -1,5 +1,6 @@
 import { byRelease } from '../../../base/profiles/releases';
 import type { ArgparseCommand, ArgparseParser } from '../../parsing/argparseParser';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 
 const topic = { flags: ['--topic'], help: 'topic name' } as const;
 const partition = { flags: ['--partition'], type: 'Integer', help: 'partition number' } as const;
@@ -133,3 +134,17 @@ export const parsers = byRelease<ArgparseParser>({
     },
   ]),
 });
+
+export const syntax: ToolSyntax = {
+  grammar: (release) => parsers[release],
+  actions: {
+    list: 'reads',
+    describe: 'reads',
+    'describe-producers': 'reads',
+    'find-hanging': 'reads',
+    abort: 'changes',
+    forceTerminateTransaction: 'changes',
+  },
+  effect: 'reads',
+  targets: ['topic', 'partition', 'transactional-id', 'transactionalId'],
+};

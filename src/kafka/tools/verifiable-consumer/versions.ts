@@ -1,6 +1,7 @@
 import { factsByRelease } from '../../../base/profiles/releases';
 import { integer, text } from '../../parsing/argparseOption';
 import type { ArgparseArgument, ArgparseParser } from '../../parsing/argparseParser';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 import { verifiableClientConnection } from '../sharedOptions';
 
 /**
@@ -62,3 +63,10 @@ export const versions = factsByRelease<VerifiableConsumerVersion>({
     printsShutdownRequested: true,
   },
 });
+
+export const syntax: ToolSyntax = {
+  grammar: (release) => versions[release].parser,
+  effect: 'changes',
+  targets: ['topic', 'group-id'],
+  synonyms: { 'broker-list': 'bootstrap-server', 'consumer.config': 'command-config' },
+};

@@ -1,6 +1,7 @@
 import { factsByRelease } from '../../../base/profiles/releases';
 import { integer, long, text } from '../../parsing/argparseOption';
 import type { ArgparseParser } from '../../parsing/argparseParser';
+import type { ToolSyntax } from '../../parsing/toolSyntax';
 import { verifiableClientConnection } from '../sharedOptions';
 
 function parser({ hasBrokerList = false, hasNewOptionNames = false }): ArgparseParser {
@@ -40,3 +41,10 @@ export const versions = factsByRelease<VerifiableProducerVersion>({
   '4.1': { parser: parser({}) },
   '4.3': { parser: parser({ hasNewOptionNames: true }), hasNewOptionNames: true },
 });
+
+export const syntax: ToolSyntax = {
+  grammar: (release) => versions[release].parser,
+  effect: 'changes',
+  targets: ['topic'],
+  synonyms: { 'broker-list': 'bootstrap-server', 'producer.config': 'command-config' },
+};

@@ -6,6 +6,7 @@ import { Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
 import type { ShellRelease } from './command';
 import { parseIntOption, ShellCrash } from './failures';
+import { splitArguments, tlsOption } from './options';
 import { InteractiveShell } from './shell';
 import { versions } from './versions';
 
@@ -84,28 +85,11 @@ function readArguments(context: ToolContext): {
   readonly timeoutMs: number;
   readonly command: readonly string[];
 } {
-  let argv = ['-server', ...context.argv];
-  const tlsIndex = argv.indexOf('-zk-tls-config-file');
-  if (tlsIndex >= 0 && tlsIndex === argv.length - 1)
-    throw new ShellCrash(
-      'java.lang.IllegalArgumentException',
-      'Error: no filename provided with option -zk-tls-config-file',
-    );
-  if (tlsIndex >= 0) argv = [...argv.slice(0, tlsIndex), ...argv.slice(tlsIndex + 2)];
-  const optionValues: Record<string, string> = { '-server': 'localhost:2181', '-timeout': '30000' };
-  let at = 0;
-  for (; at < argv.length && argv[at]!.startsWith('-'); at++) {
-    const option = argv[at]!;
-    if (!Object.hasOwn(optionValues, option)) continue;
-    const value = argv[++at];
-    if (value === undefined) {
-      context.err(`Error: no argument found for option ${option}`);
-      break;
-    }
-    optionValues[option] = value;
-  }
-  const timeoutMs = grantedTimeoutMs(parseIntOption(optionValues['-timeout']!));
-  return { server: optionValues['-server']!, timeoutMs, command: argv.slice(at) };
+  const { server, timeout, command, withoutValue } = splitArguments(context.argv);
+  if (withoutValue === tlsOption)
+    throw new ShellCrash('java.lang.IllegalArgumentException', `Error: no filename provided with option ${tlsOption}`);
+  if (withoutValue !== undefined) context.err(`Error: no argument found for option ${withoutValue}`);
+  return { server, timeoutMs: grantedTimeoutMs(parseIntOption(timeout)), command };
 }
 
 /** The session timeout that the server grants: 2 to 20 ticks of 3 s, the default tickTime. */

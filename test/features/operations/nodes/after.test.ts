@@ -2,6 +2,7 @@ import Database from 'better-sqlite3';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { kindOf } from '../../../../src/features/course/drills/playing/moves';
 import { server, User } from '../../course/share/user';
+import '../../../useOwnReader';
 
 async function newUser(options = '--seed 7'): Promise<User> {
   const user = new User();

@@ -3,6 +3,7 @@ import { thisRelease } from '../../../../base/oldEffects';
 import { profiles } from '../../../../base/profiles/profiles';
 import { clusterFileIn } from '../../../../storage/locations/clusterPaths';
 import { CliRefusal } from '../../../common/command/context';
+import { readCall } from '../../../common/command/readCall';
 import { groupOverviews } from '../../../views/status/groups';
 import { createLabCluster } from '../../labs/running/labCluster';
 import type { Settings } from '../format/drill';
@@ -21,10 +22,9 @@ const timeUntilAlertMs = 30_000;
 const setupCommands: readonly string[] = ['fault', 'produce', 'settle', 'replication catch-up'];
 
 function isSetupMove({ words }: Move): boolean {
-  return (
-    !['closed', 'free', 'look'].includes(kindOf(words)) ||
-    (words[0] === 'kafka-lab' && setupCommands.some((name) => name === words[1] || name === `${words[1]} ${words[2]}`))
-  );
+  if (!['closed', 'free', 'look'].includes(kindOf(words))) return true;
+  const verbs = words[0] === 'kafka-lab' ? readCall(words)!.verbs : [];
+  return setupCommands.some((name) => name === verbs[0] || name === verbs.join(' '));
 }
 
 export interface PreparedPlay {

@@ -1,7 +1,9 @@
 import type { Sentence } from '../../../../base/text/korean/sentences';
 import { english, type Message, type Phrase } from '../../../../base/text/phrase';
+import { optionValue } from '../../../../base/typedCall';
 import { dirname } from '../../../../host/paths';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
+import { readCall } from '../../../common/command/readCall';
 import { bundledLabsFolder, frontMattersIn } from '../../labs/catalog/labCatalog';
 import { readLabText } from '../../labs/commands/labText';
 import type { DrillLinter } from '../../labs/commands/lint';
@@ -218,7 +220,7 @@ function symptomErrors(play: Play, catalog: DrillCatalog, { file, values }: Inci
 
 /** `kafka-lab log --dir` is open, but a drill's file must not write files. */
 function isForbidden({ words }: Move): boolean {
-  return kindOf(words) === 'closed' || (kindOf(words) === 'look' && words.some((word) => word.startsWith('--dir')));
+  return kindOf(words) === 'closed' || (kindOf(words) === 'look' && optionValue(readCall(words)!, 'dir') !== undefined);
 }
 
 function closedCommandErrors(moves: readonly Move[]): readonly Finding[] {

@@ -106,6 +106,6 @@ function refusalOf(words: readonly string[]): Message | undefined {
     return ['Write a duration of at most 30 days, such as: kafka-lab clock advance 2m'];
   if (kind !== 'closed') return undefined;
   const hasSubcommands = ['fault', 'clock', 'broker', 'controller'].includes(words[1]!);
-  const command = isScheduled(words.slice(1)) ? '--after' : words.slice(0, hasSubcommands ? 3 : 2).join(' ');
+  const command = isScheduled(words) ? '--after' : words.slice(0, hasSubcommands ? 3 : 2).join(' ');
   return ['{0} is not open during a drill. See what is open: kafka-lab drill', command];
 }

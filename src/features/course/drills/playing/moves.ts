@@ -3,7 +3,9 @@ import { toBytes, toText } from '../../../../base/bytes';
 import type { Deadline } from '../../../../base/deadline';
 import { deadlineSchema, withValues } from '../../../../base/schemas';
 import { shellText } from '../../../../base/text/shell';
+import { optionValue } from '../../../../base/typedCall';
 import { toolNames } from '../../../../kafka/tools/registry';
+import { readCall } from '../../../common/command/readCall';
 import { parseDirectCall } from '../../labs/running/directCall';
 
 /** A command of the learner, with what it has used of its input and files. A replay needs nothing else. */
@@ -37,7 +39,7 @@ export type MoveKind = 'free' | 'look' | 'run' | 'wait' | 'request' | 'closed';
 
 /** The open commands of kafka-lab. Everything else is closed, also a command that is added later. */
 const openCommands: ReadonlyMap<string, MoveKind> = new Map([
-  ...withKind('free', 'drill', 'exam', 'shell', 'env', 'completion', 'complete', '--version'),
+  ...withKind('free', 'drill', 'exam', 'shell', 'env', 'completion', 'complete'),
   ...withKind('free', 'learn', 'share', 'open'),
   ...withKind('look', 'log', 'metrics', 'clock show', 'broker list', 'broker config'),
   ...withKind('look', 'controller list', 'controller config'),
@@ -52,47 +54,49 @@ function withKind(kind: MoveKind, ...commands: readonly string[]): readonly (rea
 }
 
 /** What a command line is during a drill. */
-export function kindOf([name = '', ...argv]: readonly string[]): MoveKind {
+export function kindOf(words: readonly string[]): MoveKind {
+  const [name = '', ...argv] = words;
   // The scripts that start and stop servers have no --help, so they would act.
-  if (asksForHelp(argv) && !name.includes('-server-')) return 'free';
+  if (asksOnlyForHelp(argv) && !name.includes('-server-')) return 'free';
   if (toolNames.includes(name)) return 'run';
-  if (name !== 'kafka-lab' || isScheduled(argv)) return 'closed';
-  if (argv.length === 0 || (argv[0] === 'help' && argv.every((word) => !word.startsWith('-')))) return 'free';
-  return openCommands.get(argv.slice(0, 2).join(' ')) ?? openCommands.get(argv[0]!) ?? 'closed';
+  if (name !== 'kafka-lab' || isScheduled(words)) return 'closed';
+  if (argv.length === 0 || argv[0] === '--version') return 'free';
+  if (argv[0] === 'help') return argv.some((word) => word.startsWith('-')) ? 'closed' : 'free';
+  const { verbs } = readCall(words)!;
+  return openCommands.get(verbs.join(' ')) ?? openCommands.get(verbs[0] ?? '') ?? 'closed';
+}
+
+/** Other calls that print the help cost time. Hand-ins contain them, and their replay must take the same time. */
+function asksOnlyForHelp(argv: readonly string[]): boolean {
+  return ['--help', '-h'].includes(argv.at(-1) ?? '') && argv.slice(0, -1).every((word) => !word.startsWith('-'));
 }
 
 /** A drill judges each move by its immediate effect. With `--after`, the harm could come after the score. */
-export function isScheduled(argv: readonly string[]): boolean {
-  return ['broker', 'controller'].includes(argv[0] ?? '') && argv.some((word) => /^--after(?:=|$)/.test(word));
+export function isScheduled(words: readonly string[]): boolean {
+  const call = readCall(words);
+  return ['broker', 'controller'].includes(call?.verbs[0] ?? '') && optionValue(call!, 'after') !== undefined;
 }
 
-/** Whether a tool's command only asks for a list or a description, or was refused. Then it cannot lose records. */
+/** Whether a tool's command only reads, or was refused. Then it cannot lose records. */
 export function isHarmless({ words, wasRefused }: Move): boolean {
   if (wasRefused) return true;
-  // These tools refuse a second action beside the listing.
-  const hasOneAction = ['kafka-topics', 'kafka-configs', 'kafka-consumer-groups', 'kafka-log-dirs'].includes(words[0]!);
-  // Directly after another option, the word could be that option's value.
-  return (
-    hasOneAction && words.some((word, at) => /^--(?:describe|list)$/.test(word) && !words[at - 1]!.startsWith('-'))
-  );
+  const call = readCall(words);
+  if (!call || call.changes || call.tool === 'kafka-lab') return false;
+  // A client without an action, such as a consumer, can create a topic.
+  return call.action !== call.tool;
 }
 
 /** Whether the command asks for the preferred leaders. */
 export function isPreferredElection({ words }: Move): boolean {
-  return /^kafka-preferred-replica-election|^kafka-leader-election.* --election-type[ =]preferred/i.test(
-    words.join(' '),
-  );
+  const call = readCall(words);
+  if (call?.tool === 'kafka-leader-election') return optionValue(call, 'election-type') === 'preferred';
+  return call?.tool === 'kafka-preferred-replica-election';
 }
 
 /** The words that name an open command, without its arguments. */
 export function commandOf(words: readonly string[]): readonly string[] {
   if (words[0] !== 'kafka-lab') return words.slice(0, 1);
-  return words.slice(0, openCommands.has(words.slice(1, 3).join(' ')) ? 3 : 2);
-}
-
-/** After another option, "--help" could be that option's value. */
-function asksForHelp(argv: readonly string[]): boolean {
-  return ['--help', '-h'].includes(argv.at(-1) ?? '') && argv.slice(0, -1).every((word) => !word.startsWith('-'));
+  return ['kafka-lab', ...readCall(words)!.verbs];
 }
 
 export function isMoveList(value: unknown): value is readonly Move[] {

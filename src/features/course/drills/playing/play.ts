@@ -14,6 +14,7 @@ import type { ClusterSession } from '../../../../storage/sessions/clusterSession
 import { shareHeldFile, withHeldFile } from '../../../../storage/sessions/openSessions';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { followRelease, withoutEmptyServers, wordsWithEffectOf } from '../../../common/command/olderEffects';
+import { readCall } from '../../../common/command/readCall';
 import { type Application, work } from '../incident/applications';
 import { kindOf, type Move } from './moves';
 import { type Diagnosis, parseRequest, type Request } from './requests';
@@ -208,6 +209,7 @@ export class Play {
 
 /** The duration of `kafka-lab clock advance`, ms. Undefined if it is invalid or longer than 30 days. */
 export function waitOf(words: readonly string[]): number | undefined {
-  const ms = words.length === 4 ? parseDuration(words[3]!) : undefined;
+  const { operands, strayWords } = readCall(words)!;
+  const ms = operands.length === 1 && strayWords.length === 0 ? parseDuration(operands[0]!) : undefined;
   return ms !== undefined && ms <= maxWaitMs ? ms : undefined;
 }

@@ -6,6 +6,7 @@ import { join } from '../../../../host/paths';
 import type { EventGroup } from '../../../../sim/model/event';
 import { clusterFileIn } from '../../../../storage/locations/clusterPaths';
 import { evaluateCheck, parseCheck } from '../../../common/checks/check';
+import { readCall } from '../../../common/command/readCall';
 import { groupOverviews } from '../../../views/status/groups';
 import type { Application } from '../incident/applications';
 import { fill, type Incident, type Scenario } from '../incident/scenario';
@@ -160,7 +161,8 @@ export class Stage {
 
   private isSensible(move: Move): boolean {
     if (isPreferredElection(move)) return true;
-    const parts = move.words.join(' ').split(/[ ,]/);
+    const options = readCall(move.words)?.options ?? [];
+    const parts = [...move.words, ...options.map(({ text }) => text)].join(' ').split(/[ ,]/);
     return this.sensibleEntries.some((entry) => entry.every((word) => parts.includes(word)));
   }
 

@@ -1,6 +1,6 @@
 import type { Part, Scenario } from '../format/lab';
 import { commandsIn } from '../running/solutions';
-import { shapeOfCommand } from '../verdict/callShape';
+import { callsTool } from '../verdict/callShape';
 
 interface Room {
   readonly rowsOf: (part: Part) => number;
@@ -27,7 +27,7 @@ export function inPortions(
       starts.push(possibleStart);
       firstOnScreen = possibleStart;
     }
-    if (shapeOfCommand(lastCommand).tool) possibleStart = at + 1;
+    if (callsTool(lastCommand)) possibleStart = at + 1;
   }
   return starts.map((start, index) => parts.slice(start, starts[index + 1]));
 }

@@ -1,6 +1,6 @@
 import type { Finding } from '../format/finding';
 import { type ConsoleGroup, consoleGroupsOf, type Lab } from '../format/lab';
-import { outlineOf, shapeOfCommand } from '../verdict/callShape';
+import { callsTool, outlineOf, shapeOfCommand } from '../verdict/callShape';
 
 /** The tools and options of hidden blocks that neither an earlier block nor one of `requiredLabs` has shown. */
 export function hiddenBeforeShown(lab: Lab, requiredLabs: readonly Lab[]): readonly Finding[] {
@@ -30,10 +30,13 @@ function groupsInText({ intro, steps, closing }: Lab): readonly ConsoleGroup[] {
 /** Each option comes with its tool, as in "kafka-topics --describe". */
 function callsIn({ blocks }: ConsoleGroup): readonly { tool: string; options: readonly string[] }[] {
   const commands = blocks.flatMap(({ entries }) => entries.map(({ command }) => command));
-  return commands
-    .filter((command) => shapeOfCommand(command).tool !== undefined)
-    .map((command) => {
-      const { tool } = outlineOf(command);
-      return { tool, options: shapeOfCommand(command).options.map(({ name }) => `${tool} ${name}`) };
-    });
+  return commands.filter(callsTool).map((command) => {
+    const { tool } = outlineOf(command);
+    return {
+      tool,
+      options: shapeOfCommand(command).options.map(
+        ({ name }) => `${tool} --${name.endsWith('-property') ? 'property' : name}`,
+      ),
+    };
+  });
 }

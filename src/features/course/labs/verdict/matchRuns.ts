@@ -75,7 +75,7 @@ function withoutUndone(runs: readonly StepRun[]): readonly StepRun[] {
     const { action, plainWords, changes } = shapeOf(run.words);
     if (action !== 'kafka-lab undo' || !changes) kept.push(run);
     else if (!run.hasFailed) {
-      for (let left = Number(plainWords[1] ?? 1); left > 0 && kept.length > 0; ) {
+      for (let left = Number(plainWords[0] ?? 1); left > 0 && kept.length > 0; ) {
         const undone = kept.pop()!;
         if (!undone.hasFailed && shapeOf(undone.words).changes) left--;
       }

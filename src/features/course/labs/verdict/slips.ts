@@ -1,5 +1,6 @@
+import { type CallOption, optionValue } from '../../../../base/typedCall';
 import { type CallShape, isFileName } from './callShape';
-import { spellingOf } from './optionSpelling';
+import { misspelling } from './optionSpelling';
 
 /** A difference between a typed call and the lab's one. It is a mistake only if the result is wrong too. */
 export type Slip =
@@ -22,16 +23,18 @@ export function otherTarget(typed: CallShape, meant: CallShape): Slip | undefine
   return undefined;
 }
 
-const filterOption = /^--(?:under-replicated|under-min-isr|at-min-isr|unavailable)-partitions$/;
+const partitionFilters = ['under-replicated', 'under-min-isr', 'at-min-isr', 'unavailable'].map(
+  (each) => `${each}-partitions`,
+);
 
 /** An option of `--describe` that leaves out what the lab's command is there to show. */
 export function otherFilter(typed: CallShape, meant: CallShape): Slip | undefined {
-  const filtersOf = ({ options }: CallShape, pattern: RegExp) =>
-    options.map(({ name }) => name).filter((name) => pattern.test(name));
-  const [chosen, [needed]] = [filtersOf(typed, filterOption), filtersOf(meant, filterOption)];
+  const filtersOf = ({ options }: CallShape, names: readonly string[]) =>
+    options.filter(({ name }) => names.includes(name)).map(({ name }) => `--${name}`);
+  const [chosen, [needed]] = [filtersOf(typed, partitionFilters), filtersOf(meant, partitionFilters)];
   if (chosen[0] && needed && !chosen.includes(needed)) return { kind: 'filter', typed: chosen[0], meant: needed };
-  const [exclusion] = filtersOf(typed, /^--exclude-internal$/);
-  const isAboutAllTopics = filtersOf(meant, /^--(?:exclude-internal|topic)$/).length === 0;
+  const [exclusion] = filtersOf(typed, ['exclude-internal']);
+  const isAboutAllTopics = filtersOf(meant, ['exclude-internal', 'topic']).length === 0;
   return exclusion && isAboutAllTopics ? { kind: 'filter', typed: exclusion, meant: meant.action } : undefined;
 }
 
@@ -57,38 +60,44 @@ export function onlyOneAddress({ server: typed }: CallShape, { server: meant, ch
 
 /** Of another tool's options, only the acks can be compared. */
 function comparableOptions(typed: CallShape, meant: CallShape): CallShape['options'] {
-  return meant.options.filter(({ name }) => typed.tool === meant.tool || name === '--acks');
+  return meant.options.filter(({ name }) => typed.tool === meant.tool || name === 'acks');
 }
+
+const asWritten = (option: CallOption): readonly CallOption[] => option.writtenAs ?? [option];
 
 /** An option of the lab's command that the typed call lacks, or has only in a wrong form. */
 export function unmatchedOption(typed: CallShape, meant: CallShape): Slip | undefined {
-  const slips = comparableOptions(typed, meant)
-    .filter(({ name }) => !typed.options.some((each) => each.name === name))
-    .flatMap(({ text }) => [...entityTypeOf(text, typed, meant), text])
-    .flatMap((option): readonly Slip[] => {
-      const spelling = spellingOf(option, typed, meant);
-      if (!spelling) return [{ kind: 'missing', option }];
-      return spelling.differs ? [{ kind: 'value', typed: spelling.text, meant: option }] : [];
-    });
+  const [given, wanted] = [typed.options.flatMap(asWritten), meant.options.flatMap(asWritten)];
+  const isIn = (options: readonly CallOption[], { name, value }: CallOption) =>
+    options.some((each) => each.name === name && each.value === value);
+  const hasLongEntity = given.some(({ name }) => name.startsWith('entity-'));
+  const slips: Slip[] = [];
+  for (const option of comparableOptions(typed, meant)) {
+    if (optionValue(typed, option.name) !== undefined) continue;
+    // The slip may be in an entity's type or in its name.
+    for (const part of asWritten(option).slice(hasLongEntity ? 0 : -1)) {
+      if (isIn(given, part) || isIn(given, { ...part, name: 'entity-name' })) continue;
+      const other = given.find((each) => each.name === part.name && !isIn(wanted, each));
+      const text = other?.text ?? misspelling([part.text, part.name, option.name], part.value, typed.plainWords);
+      slips.push(
+        text === undefined ? { kind: 'missing', option: part.text } : { kind: 'value', typed: text, meant: part.text },
+      );
+    }
+  }
   return slips.find(({ kind }) => kind === 'value') ?? slips[0];
-}
-
-/** A shape has one option for an entity's type and name, and the slip may be in either. */
-function entityTypeOf(option: string, typed: CallShape, { words }: CallShape): readonly string[] {
-  const at = words.indexOf('--entity-type');
-  const isLongForm = option.startsWith('--entity-') && typed.words.some((word) => word.includes('entity'));
-  return isLongForm && at >= 0 ? [`--entity-type ${words[at + 1]}`] : [];
 }
 
 /** Without `parse.key`, the console producer takes "key:value" as a value, and reports no error. */
 export function missingKeys(typed: CallShape, meant: CallShape): Slip | undefined {
-  const mayHaveOwnReader = typed.words.some((word) => /^--?(?:reader-c|line)/.test(word));
+  const mayHaveOwnReader = typed.options.some(({ name }) => name === 'reader-config' || name === 'line-reader');
   if (typed.action !== 'write' || !writesKeys(meant) || writesKeys(typed) || mayHaveOwnReader) return undefined;
   return { kind: 'keys', isConsoleProducer: typed.tool !== 'kafka-lab' };
 }
 
-function writesKeys({ words }: CallShape): boolean {
-  return words.includes('--key') || /(?:^| )--?(?:prop|reader-p)\w*[ =]parse\.key=true\b/i.test(words.join(' '));
+function writesKeys({ options }: CallShape): boolean {
+  return options.some(
+    ({ name, value }) => name === 'key' || (name === 'reader-property' && value.toLowerCase() === 'parse.key=true'),
+  );
 }
 
 export function otherValue(typed: CallShape, meant: CallShape): Slip | undefined {

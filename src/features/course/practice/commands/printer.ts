@@ -13,7 +13,7 @@ import { isAtPrompt } from '../../../common/command/shellOffer';
 import { ShownCommands } from '../../../common/command/shownCommands';
 import { toolHint } from '../../labs/attempt/hiddenBlocks';
 import { dueQuestions, waitText } from '../../labs/commands/review';
-import { outlineOf, shapeOfCommand } from '../../labs/verdict/callShape';
+import { callsTool, outlineOf } from '../../labs/verdict/callShape';
 import { textsIn } from '../format/exercise';
 import { practiceServer } from '../format/variation';
 import { exerciseOf, lastHint, type Round } from '../round/round';
@@ -193,7 +193,7 @@ export class RoundPrinter {
 
   private hintText(): string {
     const { exercise, item } = this.round;
-    const calls = exercise.solution.filter((command) => shapeOfCommand(command).tool !== undefined);
+    const calls = exercise.solution.filter(callsTool);
     const tools = calls.map((call) => outlineOf(call).tool);
     if (item.hints === 1) return toolHint(tools, this.translate);
     const hardPart = this.isOnTerminal || exercise.hint ? this.hardPart() : '';

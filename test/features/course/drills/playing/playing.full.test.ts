@@ -6,6 +6,7 @@ import { blindStrategyErrors } from '../../../../../src/features/course/drills/l
 import { kindOf } from '../../../../../src/features/course/drills/playing/moves';
 import { projectFolder, Sandbox } from '../../../../process/sandbox';
 import { mayFail } from '../../../../uncheckedFailures';
+import '../../../../useOwnReader';
 
 let sandbox = new Sandbox();
 afterEach(() => {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { callOf, shapeOfCommand } from '../../../../../src/features/course/labs/verdict/callShape';
 import { matchRuns } from '../../../../../src/features/course/labs/verdict/matchRuns';
+import '../../../../useOwnReader';
 
 /** A line that begins with "!" has failed. */
 function match(commands: readonly string[], lines: readonly string[], expectedProblems: readonly string[] = []) {
@@ -21,6 +22,7 @@ test.each([
   ['a look that came too early must run again', [show, stop], 'worked open open open'],
   ['changes may come in another order', [wait, stop], 'worked open worked open'],
   ['another broker makes another command', ['kafka-lab broker stop 2'], 'open open open open'],
+  ['an option before the id hides no broker', ['kafka-lab broker stop --no-wait 2'], 'open open open open'],
   ['undo takes back a change', [stop, wait, show, 'kafka-lab undo'], 'worked open open open'],
   ['help is no run', [`${stop} --help`], 'open open open open'],
   ['a failure is kept', [`! ${stop}`, `! ${show}s`], 'failed mistyped open open'],
@@ -62,8 +64,8 @@ test('a command that fails for a broker that is done was meant for the next one'
 });
 
 const entity = '--entity-type topics --entity-name t1';
-const slipOf = (typed: string, meant: string) =>
-  match([`kafka-configs --alter ${meant}`], [`! kafka-configs --alter ${typed}`]).matches[0]!.slip;
+const slipOf = (typed: string, meant: string, tool = 'kafka-configs --alter') =>
+  match([`${tool} ${meant}`], [`! ${tool} ${typed}`]).matches[0]!.slip;
 
 test.each([
   '—topic t1',
@@ -74,7 +76,7 @@ test.each([
   '--tpoic t1',
   '--topict1',
   '--topic:t1',
-  '-topic t2',
+  '--top t1',
 ])('%s is a wrong form of the option, which is not missing', (typed) =>
   expect(slipOf(typed, '--force --topic t1')).toEqual({ kind: 'value', typed, meant: '--topic t1' }),
 );
@@ -86,16 +88,24 @@ test.each([
   ['—topic t1', entity, { typed: '—topic t1' }],
   ['--entity-name t1', entity, { option: '--entity-type topics' }],
   ['--entity-type topics', entity, { option: '--entity-name t1' }],
-  ['--producer-property ack=1', '--command-property acks=1', { typed: '--producer-property ack=1' }],
-  ['--property a=1', '--property a=1 --command-property acks=1', { option: '--command-property acks=1' }],
+  ['-topic t2', '--topic t1', { kind: 'target', typed: '--topic t2' }],
 ])('%s differs from %s', (typed, meant, slip) => expect(slipOf(typed, meant)).toMatchObject(slip));
 
 test.each([
+  ['--producer-property ack=1', '--command-property acks=1', { typed: '--producer-property ack=1' }],
+  ['--property a=1', '--property a=1 --command-property acks=1', { option: '--command-property acks=1' }],
+  ['--acks 1', '--request-required-acks 1', { typed: '--acks 1' }],
+])("a producer's %s differs from %s", (typed, meant, slip) =>
+  expect(slipOf(typed, meant, 'kafka-console-producer')).toMatchObject(slip),
+);
+
+test.each([
   ['-topic t1', '--topic t1'],
-  ['--top t1', '--topic t1'],
   ['--entity-type topic --entity-name t1', '--topic t1'],
-  ['--broker-list b:2', '--bootstrap-server a:1'],
-])('%s is not blamed in place of %s', (typed, meant) => expect(slipOf(typed, meant)).toBeUndefined());
+  ['--broker-list b:2', '--bootstrap-server a:1', 'kafka-console-producer'],
+])('%s is not blamed in place of %s', (typed, meant, tool?: string) =>
+  expect(slipOf(typed, meant, tool)).toBeUndefined(),
+);
 
 test.each([
   ['kafka-console-producer --property key.separator=:', 'keys'],

@@ -1,0 +1,64 @@
+import { type Command, CommanderError } from 'commander';
+import { type CallOption, callOption, type TypedCall, typedCall } from '../base/typedCall';
+import type { CliContext } from '../features/common/command/context';
+import { entryOf, programFor } from './cli';
+
+/** Only the actions use a context, and none runs here. */
+const noContext = undefined as unknown as CliContext;
+
+/** These programs only read. Each has the commands of one entry. */
+const programs = new Map<string | undefined, Command>();
+
+/** Reads a call of kafka-lab with commander and the definitions of the commands. */
+export function readOwnCall(typed: readonly string[]): TypedCall {
+  const argv = typed[0] === 'help' ? [...typed.slice(1), '--help'] : typed;
+  const entry = entryOf(argv[0] ?? '');
+  if (!programs.has(entry)) programs.set(entry, programFor(noContext, entry));
+  const verbs: string[] = [];
+  const options: CallOption[] = [];
+  let command = programs.get(entry)!;
+  let { operands, unknown } = parseOptions(command, argv, options);
+  for (let next = subcommandOf(command, operands); next; next = subcommandOf(command, operands)) {
+    command = next;
+    verbs.push(command.name());
+    const parsed = parseOptions(command, unknown, options);
+    operands = [...operands.slice(1), ...parsed.operands];
+    unknown = parsed.unknown;
+  }
+  if (unknown.some(isHelp)) options.push(callOption('help'));
+  const parsed = { verbs, options, operands, strayWords: unknown.filter((word) => !isHelp(word)) };
+  return typedCall('kafka-lab', parsed, command.declaredPurpose ?? { effect: 'reads' });
+}
+
+const isHelp = (word: string): boolean => word === '--help' || word === '-h';
+
+function subcommandOf({ commands }: Command, [name]: readonly string[]): Command | undefined {
+  return commands.find((each) => each.name() === name);
+}
+
+/** Adds the command's own options to `found`, and returns the other words. */
+function parseOptions(
+  command: Command,
+  words: readonly string[],
+  found: CallOption[],
+): ReturnType<Command['parseOptions']> {
+  const own: CallOption[] = [];
+  // Commander reports an option as an event. Its listeners would check the value, and keep it for the next call.
+  Object.assign(command, {
+    emit: (event: string, value?: string | null) =>
+      own.push(callOption(event.replace('option:', ''), value ?? undefined)),
+    error: (message: string) => {
+      throw new CommanderError(1, 'missingValue', message);
+    },
+  });
+  try {
+    const rest = command.parseOptions([...words]);
+    found.push(...own);
+    return rest;
+  } catch (error) {
+    if (!(error instanceof CommanderError)) throw error;
+    // The only error here is that the last word is an option without its value.
+    const { operands, unknown } = parseOptions(command, words.slice(0, -1), found);
+    return { operands, unknown: [...unknown, ...words.slice(-1)] };
+  }
+}
