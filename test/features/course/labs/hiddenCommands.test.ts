@@ -10,6 +10,7 @@ import { missingAtPrompt } from '../../../../src/features/course/labs/lint/setup
 import { projectFolder, Sandbox } from '../../../process/sandbox';
 import { originals } from './builtInLabs';
 import { oneLine, TypedShell } from './verdict/prompt';
+import '../../../useOwnReader';
 
 const sandbox = new Sandbox();
 afterAll(() => sandbox.remove());

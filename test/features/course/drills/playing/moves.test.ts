@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import {
+  commandOf,
+  isHarmless,
+  isPreferredElection,
+  kindOf,
+} from '../../../../../src/features/course/drills/playing/moves';
+import { waitOf } from '../../../../../src/features/course/drills/playing/play';
+import '../../../../useOwnReader';
+
+const moveOf = (line: string) => ({ words: line.split(' ') });
+
+test.each([
+  ['kafka-leader-election -election-type preferred', true],
+  ['kafka-leader-election --election-type=PREFERRED', true],
+  ['kafka-run-class kafka.admin.LeaderElectionCommand --election-type preferred', true],
+  ['kafka-preferred-replica-election --zookeeper z:1', true],
+  ['kafka-leader-election --election-type unclean --topic preferred', false],
+])('%s is a preferred election: %s', (line, expected) => expect(isPreferredElection(moveOf(line))).toBe(expected));
+
+test.each([
+  ['kafka-topics --exclude-internal -describe', true],
+  ['kafka-topics --delete --topic --describe', false],
+  ['kafka-reassign-partitions --verify', false],
+  ['kafka-console-consumer --topic t', false],
+  ['zookeeper-shell z:1', false],
+])('%s is harmless: %s', (line, expected) => expect(isHarmless(moveOf(line))).toBe(expected));
+
+test.each([
+  ['kafka-lab broker --lang ko stop 2', 'run'],
+  ['kafka-lab --lang ko broker stop --after=1h 2', 'closed'],
+  ['kafka-lab --lang ko status', 'closed'],
+  ['kafka-lab drill repair disk 1', 'request'],
+  ['kafka-lab drill hint', 'free'],
+  ['kafka-topics --help', 'free'],
+  ['kafka-topics --list --help', 'run'],
+])('in a drill, %s is %s', (line, expected) => expect(kindOf(moveOf(line).words)).toBe(expected));
+
+test('a wait has exactly one duration', () => {
+  const waits = ['--lang ko 2s', '2s 3s', '2s --fast'].map((rest) =>
+    waitOf(moveOf(`kafka-lab clock advance ${rest}`).words),
+  );
+  expect(waits).toEqual([2000, undefined, undefined]);
+});
+
+test('the name of a refused command has none of its arguments', () => {
+  expect(commandOf(moveOf('kafka-lab broker --lang ko start secret').words)).toEqual(['kafka-lab', 'broker', 'start']);
+});
