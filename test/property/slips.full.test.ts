@@ -90,6 +90,7 @@ test.each([
   ['missing word', 1, `Missing topic\n${usage}option\n`, 'no reason on the screen'],
   ['dash', 1, 'Unknown option\n', 'no hint'],
   ['dash', 1, `kafka-lab: A dash.\n${usage}option\n`, 'no hint'],
+  ['dash', 1, 'kafka-lab: A dash. After that correction, Kafka says: No.\n', 'a trial that fails'],
   ['dash', 0, 'Created topic\n', 'no note'],
   ['dash', 1, "kafka-lab: A dash. Try:\n    kafka-topics \\\n      '--list'\n", undefined],
   ['dash', 1, 'kafka-lab: A dash. Try: kafka-topics --describe\n', 'a correction with another effect'],

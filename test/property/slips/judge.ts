@@ -55,7 +55,10 @@ export async function flawOfSlip(
   damaged: Outcome,
   rerun: (words: readonly string[]) => Promise<Outcome>,
 ): Promise<string | undefined> {
+  // The original works, unless the damaged command has run. After a missing word, the correction may be another one.
+  const mustPassTrial = hasFailed(damaged) && kind !== 'missing word';
   for (const hint of hintsIn(damaged.printed)) {
+    if (mustPassTrial && hint.includes('After that correction')) return 'a trial that fails';
     const [, correction] = hint.split(' Try: ');
     if (correction === undefined) continue;
     const { words, needsShell } = splitShellWords(correction);
