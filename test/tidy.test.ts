@@ -238,6 +238,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/course/labs': [
     ...forCommands,
     'features/common/wire/brokerConnection',
+    'features/operations/servers/brokerLogs',
     'features/operations/snapshots/transfer',
   ],
   'features/course/share': [
@@ -282,6 +283,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     ...forCommands,
     'features/waysIn/completion',
     'features/operations/docker',
+    'features/operations/servers/brokerLogs',
     'features/course/labs',
     'features/common/commandsOnPath',
     'features/course/practice',

@@ -47,12 +47,12 @@ test.each(labs)(
 );
 
 test('the search has judged each kind of way', () => {
-  expect(Math.min(total.harmful, total.harmless, total.hints)).toBeGreaterThan(3);
+  expect(Math.min(total.harmful, total.harmless, total.hints, total.spellings)).toBeGreaterThan(3);
 });
 
 afterAll(() =>
   printFigure(
     `${total.harmful} harmful ways, ${total.harmless} harmless ones, ${total.hints} followed hints, ` +
-      `${total.faults.length} faults`,
+      `${total.spellings} other spellings, ${total.faults.length} faults`,
   ),
 );

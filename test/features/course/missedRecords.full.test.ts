@@ -16,8 +16,8 @@ import { namesIn } from '../../projectFiles';
 import { labsFolder, originals } from './labs/builtInLabs';
 import { host } from './labs/verdict/learner';
 
-// Kafka admits a follower at once if it has missed no record. `replication catch-up` keeps it out of the ISR anyway, so a
-// lesson with that command must write to each of the broker's partitions while it is away.
+// Kafka admits a follower at once if it has missed no record. `replication catch-up` keeps it out of the ISR anyway, so
+// a lesson with that command must write to each of the broker's partitions while it is away.
 
 const usesCatchUp = (text: string): boolean => text.includes('replication catch-up');
 const textOf = (name: string): string => readFileSync(join(labsFolder, name), 'utf8');

@@ -10,10 +10,11 @@ import { Sandbox } from '../../../src/features/course/labs/running/sandbox';
 import { failedCheck, runAll, solutionOf } from '../../../src/features/course/labs/running/solutions';
 import { restoreCluster } from '../../../src/storage/files/savedClusters';
 import { host } from '../../features/course/labs/verdict/learner';
+import { otherSpellings } from '../../otherSpellings';
 import { projectFolder } from '../../process/sandbox';
 import { harmfulActs, harmlessActs, hasHarmed, stateOf } from './acts';
 
-export const newTally = () => ({ harmful: 0, harmless: 0, hints: 0, faults: [] as string[] });
+export const newTally = () => ({ harmful: 0, harmless: 0, hints: 0, spellings: 0, faults: [] as string[] });
 
 interface Plan {
   /** Selects the steps and acts to try. */
@@ -64,7 +65,8 @@ class StepSearch {
     const selected = (acts) => Object.entries(acts).filter(([name]) => plan.includes(step.number, name));
     const [harmful, harmless] = [selected(harmfulActs), selected(harmlessActs)];
     const followsHints = plan.includes(step.number, 'follow a hint');
-    if (harmful.length + harmless.length === 0 && !followsHints) return;
+    const respells = plan.includes(step.number, 'spell the solution differently');
+    if (harmful.length + harmless.length === 0 && !followsHints && !respells) return;
     await restoreShell(sandbox, lab, progress, [...commandsBefore(lab, progress, step), ...step.setup]);
     sandbox.copyClusterFrom(folder.stepStartPath(step.number));
     this.restoreStart = sandbox.checkpoint('start');
@@ -104,6 +106,7 @@ class StepSearch {
       await this.expectPass(`"${name}": ${way}`);
     }
     if (followsHints) await this.followHints();
+    if (respells) await this.respell();
   }
 
   /** Otherwise a harmless command waits, and the time that passes changes what the step shows. */
@@ -129,6 +132,19 @@ class StepSearch {
     if (!act) return undefined;
     await runAll(sandbox, [...act, ...solution.slice(at)]);
     return [...solution.slice(0, at), ...act, ...solution.slice(at)].join('; ');
+  }
+
+  private async respell(): Promise<void> {
+    const solution = solutionOf(this.attempt.step, this.attempt.progress);
+    const commands = solution.map((command) => {
+      const others = otherSpellings(command);
+      return others.length > 0 ? others[this.plan.choose(others.length)] : command;
+    });
+    if (commands.join() === solution.join()) return;
+    this.restoreStart();
+    await runAll(this.sandbox, commands);
+    this.tally.spellings++;
+    await this.expectPass(`the spelling ${commands.join('; ')}`);
   }
 
   /** Makes each mistake that the lab has a hint for, and then does what kafka-lab advises. */

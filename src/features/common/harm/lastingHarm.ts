@@ -1,8 +1,15 @@
 import { type Cause, isByCommand } from '../../../sim/model/causes';
 import type { HistoryEntry } from '../../../sim/model/history';
-import type { AppendRecord, ClusterRecord, PartitionChangeRecord, ReplicaLogsRecord } from '../../../sim/model/records';
+import type {
+  AppendRecord,
+  ClusterRecord,
+  PartitionChangeRecord,
+  PartitionRecord,
+  ReplicaLogsRecord,
+} from '../../../sim/model/records';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../sim/model/topicNames';
+import { applyChange, initialPartitionState, type PartitionState } from '../../../sim/story/partitionStory';
 import type { Harm } from './harm';
 import { WeakerSettings } from './weakerSettings';
 
@@ -10,6 +17,8 @@ import { WeakerSettings } from './weakerSettings';
 interface StartTopic {
   readonly name: string;
   readonly replicas: Map<number, readonly number[]>;
+  /** These follow the history. */
+  readonly states: Map<number, PartitionState>;
   /** The end of each partition that has records. */
   readonly endOffsets: Map<number, number>;
 }
@@ -52,12 +61,18 @@ class HarmSearch {
     const { record } = entry;
     this.settings.applyBeforeStart(entry);
     if (record.type === 'TopicRecord' && !isInternalTopic(record.name))
-      this.topics.set(record.topicId, { name: record.name, replicas: new Map(), endOffsets: new Map() });
+      this.topics.set(record.topicId, {
+        name: record.name,
+        replicas: new Map(),
+        states: new Map(),
+        endOffsets: new Map(),
+      });
     if (record.type === 'RemoveTopicRecord' || isDeletionMark(record)) this.topics.delete(record.topicId);
     if (record.type === 'AppendRecord') this.noteAppend(record);
     if (record.type === 'PartitionRecord' || record.type === 'PartitionChangeRecord') {
-      const replicas = lastingReplicas(record);
-      if (replicas) this.topics.get(record.topicId)?.replicas.set(record.partitionId, replicas);
+      const topic = this.topics.get(record.topicId);
+      const replicas = topic && replicasAfter(topic, record);
+      if (replicas) topic.replicas.set(record.partitionId, replicas);
     }
   }
 
@@ -116,14 +131,15 @@ class HarmSearch {
     this.removals.push({ kind: 'records-expired', topic, what, cause: weaker.cause, setting });
   }
 
-  private noteReplicas({ name: topic, replicas }: StartTopic, record: PartitionChangeRecord, cause: Cause): void {
-    const [old, now] = [replicas.get(record.partitionId)?.length ?? 0, lastingReplicas(record)?.length];
-    const name = `${topic}-${record.partitionId}`;
-    if (now === undefined) return;
-    if (now >= old) this.smallerPartitions.delete(name);
-    else if (isByCommand(cause) || !this.smallerPartitions.has(name)) {
+  private noteReplicas(topic: StartTopic, record: PartitionChangeRecord, cause: Cause): void {
+    const [old, now] = [topic.replicas.get(record.partitionId)?.length ?? 0, replicasAfter(topic, record)?.length];
+    const name = `${topic.name}-${record.partitionId}`;
+    if (now === undefined || now >= old) this.smallerPartitions.delete(name);
+    else if (record.replicas || record.removingReplicas) {
       const what = ['{0} has fewer replicas: {1} instead of {2}', name, now, old] as const;
-      this.smallerPartitions.set(name, { kind: 'fewer-replicas', topic, what, cause });
+      // A timer only finishes the reassignment that a command has begun.
+      const begunBy = isByCommand(cause) ? cause : (this.smallerPartitions.get(name)?.cause ?? cause);
+      this.smallerPartitions.set(name, { kind: 'fewer-replicas', topic: topic.name, what, cause: begunBy });
     }
   }
 
@@ -146,9 +162,14 @@ class HarmSearch {
 const isDeletionMark = (record: ClusterRecord): record is Extract<ClusterRecord, { type: 'TopicDeletionRecord' }> =>
   record.type === 'TopicDeletionRecord' && record.mark === undefined;
 
-/** The replicas after the end of a running reassignment. Undefined if the record does not change them. */
-function lastingReplicas(
-  record: Pick<PartitionChangeRecord, 'replicas' | 'removingReplicas'>,
+/** Applies the record, and returns the replicas that the partition has when its reassignment has ended. */
+function replicasAfter(
+  { states }: StartTopic,
+  record: PartitionRecord | PartitionChangeRecord,
 ): readonly number[] | undefined {
-  return record.replicas?.filter((id) => !record.removingReplicas?.includes(id));
+  const before = states.get(record.partitionId);
+  const state =
+    record.type === 'PartitionRecord' ? initialPartitionState(record) : before && applyChange(before, record);
+  if (state) states.set(record.partitionId, state);
+  return state?.replicas.filter((id) => !state.removingReplicas.includes(id));
 }

@@ -22,7 +22,7 @@ async function inOwnLab({ front = 'harmless: true', solution = [], rest = '', pr
   const commands = [...solution, goal].map((command) => `$ ${command}\n`).join('');
   writeFileSync(
     join(shell.folder, 'work', 'own.md'),
-    `---\nid: own\ntitle: Own\nminutes: 1\nprofiles: [${profile}]\n${front}\nsetup:
+    `---\nid: own\ntitle: Own\nminutes: 1\nprofiles: [${profile}]\nclock: script\n${front}\nsetup:
   - ${create('orders')} --config min.insync.replicas=2
   - ${create('empty')}
   - kafka-lab produce orders old\n---\n\n## 1. Task\n\nCreate done.\n

@@ -308,8 +308,7 @@ export class LabPrinter {
   async printEndedHarm(step: Step): Promise<void> {
     const { advisor, folder } = this.attempt;
     const [harm] = keepsOldText(this.context) ? [] : await advisor.unintendedHarm(folder, step, 'ended');
-    if (harm)
-      this.printSentence(this.translate(['In production, users would have noticed that {0}', harmMessage(harm)]));
+    if (harm) this.print(['In production, users would have noticed that {0}', harmMessage(harm)]);
   }
 
   /** A check of lost records does not count deleted ones, so its tick could mislead. */
@@ -321,8 +320,7 @@ export class LabPrinter {
     const deletion = advisor
       .harmOfStep(folder, step, lastingHarmSince)
       .find((harm) => isFinal(harm) && harm.kind !== 'records-lost');
-    if (deletion)
-      this.printSentence(this.translate(['Deleted records do not count as lost, but {0}', harmMessage(deletion)]));
+    if (deletion) this.print(['Deleted records do not count as lost, but {0}', harmMessage(deletion)]);
   }
 
   protected get hidesCommands(): boolean {
