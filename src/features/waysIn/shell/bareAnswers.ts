@@ -5,20 +5,21 @@ import type { CliContext } from '../../common/command/context';
 import { printWrapped } from '../../common/command/output';
 import { commandNames } from '../../common/commandsOnPath/links';
 import { realToolOnPath } from '../../common/commandsOnPath/realTools';
-import { Round } from '../../course/practice/round/round';
 import { activeAttempt } from './promptSteps';
 
-function isQuestionOpen(context: CliContext): boolean {
+async function isQuestionOpen(context: CliContext): Promise<boolean> {
   const activity = currentActivity();
-  const tests: ByActivity<() => boolean> = {
-    lab: () => activeAttempt(context)?.unansweredQuestion !== undefined,
-    round() {
+  const tests: ByActivity<() => Promise<boolean>> = {
+    lab: async () => activeAttempt(context)?.unansweredQuestion !== undefined,
+    async round() {
+      const { Round } = await import('../../course/practice/round/round');
       const { exercise, item } = Round.active(context);
       return exercise.answer !== undefined && !item.isDone;
     },
-    exam: () => 'answer' in activity.verbs(),
+    exam: async () => 'answer' in activity.verbs(),
   };
-  return unlessFailed(() => tests[activity.activityKind]?.()) ?? false;
+  // The line may be the one that repairs a damaged file.
+  return (await tests[activity.activityKind]?.().catch(() => false)) ?? false;
 }
 
 /** As programs, these would print nothing, or never end. */
@@ -28,8 +29,8 @@ const answerWord = /^(?:yes|no|true|false|none)$/i;
  * Whether a line is a word that answers the open question, such as the name of a topic. Any other unknown word may be a
  * mistyped command, which must not count as a wrong answer.
  */
-export function isAnswerWord(context: CliContext, line: string): boolean {
-  if (!/^\w[\w.-]*$/.test(line) || !isQuestionOpen(context)) return false;
+export async function isAnswerWord(context: CliContext, line: string): Promise<boolean> {
+  if (!/^\w[\w.-]*$/.test(line) || !(await isQuestionOpen(context))) return false;
   if (answerWord.test(line)) return true;
   const isTopic = unlessFailed(() =>
     context.withCluster(context.path, (session) => session.read((view) => view.topic(line) !== undefined)),
@@ -38,7 +39,7 @@ export function isAnswerWord(context: CliContext, line: string): boolean {
 }
 
 /** Follows "command not found". A line with an option or a part of the shell's language was meant as a command. */
-export function hintAtAnswer(context: CliContext, line: string): void {
-  if (/^kafka| -|[|&;<>$/]/.test(line) || !isQuestionOpen(context)) return;
+export async function hintAtAnswer(context: CliContext, line: string): Promise<void> {
+  if (/^kafka| -|[|&;<>$/]/.test(line) || !(await isQuestionOpen(context))) return;
   printWrapped(context, ['If that is your answer, type: {0}', `answer ${line}`]);
 }

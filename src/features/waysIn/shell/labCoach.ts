@@ -10,7 +10,6 @@ import { isBesideGuide } from '../../common/command/guide';
 import { ignoreFailedSearch } from '../../common/command/hint';
 import { localized } from '../../common/command/language';
 import type { LabAttempt } from '../../course/labs/attempt/labAttempt';
-import { printRemark } from '../../course/labs/commands/remark';
 import { momentOf, type StepMoment } from '../../course/labs/verdict/stepMoment';
 import { LineJudge } from '../../course/labs/verdict/verdict';
 import type { PracticeCoach } from '../../course/practice/commands/coach';
@@ -40,7 +39,7 @@ export class LabCoach {
   async afterLine(context: CliContext, line: string, exitCode: number): Promise<void> {
     // These commands leave a cluster that is not the learner's work.
     if (/^kafka-lab (?:learn|lab skip)\b/.test(line)) return;
-    if (exitCode === notFoundExitCode) hintAtAnswer(context, line);
+    if (exitCode === notFoundExitCode) await hintAtAnswer(context, line);
     const judges: ByActivity<() => Promise<void>> = {
       lab: () => this.judgeStep(context, line, exitCode),
       round: () => this.judgeExercise(context),
@@ -61,7 +60,8 @@ export class LabCoach {
     // A small screen has no room for a drawing beside an error, its hint and the verdict.
     if (!(hasError && verdict?.kind === 'wrong')) for (const row of drawing) context.out(row);
     if (verdict?.kind === 'done') await context.runAttached('kafka-lab', ['lab', 'check']);
-    else if (verdict && verdict.kind !== 'nothing') await printRemark(context, attempt, verdict);
+    else if (verdict && verdict.kind !== 'nothing')
+      await (await import('../../course/labs/commands/remark')).printRemark(context, attempt, verdict);
   }
 
   private async judgeExercise(context: CliContext): Promise<void> {

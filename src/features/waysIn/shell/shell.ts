@@ -76,7 +76,7 @@ async function promptLoop(
     const typed = firstLine ?? (await readCommand(context, prompt, guide.offer?.()));
     firstLine = undefined;
     if (typed === undefined) return; // End of input (Ctrl-D).
-    const line = withOwnHelp(context, withLongCommands(context, guide.lineFor?.(typed) ?? typed));
+    const line = withOwnHelp(context, await withLongCommands(context, guide.lineFor?.(typed) ?? typed));
     const [exitCommand, givenCode = '0'] = /^(?:exit|logout)(?![\w=-])\s*(\d+)?/.exec(line) ?? [];
     if (exitCommand) throw new CliExit(Number(givenCode) % 256);
     if (line === '') continue;

@@ -10,12 +10,12 @@ import { isAnswerWord } from './bareAnswers';
 const shortWord = new RegExp(`(?<=^|(?:&&|\\|\\||;) *)(?:${shortWords.join('|')})(?=$|[ ;&|>])(?! *\\()`, 'g');
 
 /** Replaces words such as `hint` by their commands, in a line that begins with one of them. */
-export function withLongCommands(context: CliContext, line: string): string {
+export async function withLongCommands(context: CliContext, line: string): Promise<string> {
   const activity = currentActivity();
   const commands = commandsOf(activity);
   const whole = commands.get(line) ?? activity.answerCommand?.(line);
   if (whole) return whole;
-  if (isAnswerWord(context, line)) return `${commands.get('answer')} ${line}`;
+  if (await isAnswerWord(context, line)) return `${commands.get('answer')} ${line}`;
   if (line.search(shortWord) !== 0) return line;
   const refusal = (word: string) => {
     const others = shortWords.filter((each) => commands.has(each)).join(', ');

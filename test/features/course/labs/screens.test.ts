@@ -20,6 +20,7 @@ function learnerAt(lab, step, language = 'en', scenario = scenariosOf(lab)[0]) {
   const attempt = {
     lab,
     step,
+    folder: { cluster: '/nowhere/.kafka-lab/labs/lab/cluster.db' },
     progress: { ...scenario, language, steps: {}, review: [] },
     stepProgress: { answers },
     get unansweredQuestion() {

@@ -6,8 +6,8 @@ import { canOfferShell } from '../../../common/command/shellOffer';
 import type { LabAttempt } from '../attempt/labAttempt';
 
 /** The command that leads to the operator's folder. Empty if the lab has none, or if the learner is in it. */
-export function wayToFolder({ folder }: LabAttempt): readonly string[] {
-  const target = operatorFolderOf(folder.cluster);
+export function wayToFolder({ lab, folder }: LabAttempt): readonly string[] {
+  const target = lab.frontMatter.operator ? operatorFolderOf(folder.cluster) : undefined;
   return target === undefined || target === currentCommand().folder ? [] : [shellText(['cd', target])];
 }
 
