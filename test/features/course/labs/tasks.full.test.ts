@@ -86,4 +86,6 @@ test.each(nearMisses.map(([step, goal, name, way, others = []]) => [step, goal, 
 
 test.each(rightWays)('step %s is done with %s', (step, _name, way) => {
   expect(failedGoals(step, way)).toEqual([]);
+  // The goals alone do not show harm that the solution does not do.
+  run('kafka-lab lab check');
 });

@@ -65,7 +65,7 @@ test("a hint gives the lab's reason for a mistake, then the commands to continue
   goToStep(6, 1);
   run('kafka-lab produce orders one two --acks 1');
   const { stdout } = run('kafka-lab lab hint');
-  expect(stdout).toMatch(/because it was not slow yet.*You ran this command too early/s);
+  expect(stdout).toMatch(/must be slow before you write.*You ran this command too early/s);
   expect(commandsIn(stdout)[0]).toBe('kafka-lab undo');
 });
 
