@@ -56,7 +56,7 @@ test.each([
   ['9.2', [], 'Broker 2 still runs', /is dead|does not answer/],
   ['10.1', lab('fault lose-ack payments-0', 'produce payments ann'), 'only one record', /no answer was lost/],
   ['10.2', lab('produce payments bob bob'), 'only once', /old producer/],
-  ['12.2', lab('produce payments ten --acks 0'), 'No payment with `acks=all`', /not written|session expires/],
+  ['12.2', lab('produce payments ten --acks 0'), '--acks all', /not written|session expires/],
   ['19.1', [configs('--topic clicks --add-config retention.ms=86400000')], '--entity-default', /only one broker/],
   ['19.2', [configs('--broker 2 --add-config log.retention.ms=3600000')], 'setting of the brokers', /every topic/],
   [
