@@ -100,6 +100,16 @@ describe.skipIf(!browserPath)('the page', () => {
     await visitor.waitForText(guide, /핵심 코스가 끝났지만[\s\S]*실제 클러스터 작업 안내 읽기[^a-z]*[가-힣]/);
   });
 
+  test("gives lab 45 the brokers' files, their logs and sleep, and no picture", async () => {
+    const visitor = new Visitor(await browser.open());
+    const { terminal, page } = visitor;
+    await terminal.run('kafka-lab lab start 45 && kafka-lab lab goto 5');
+    await visitor.waitForText(page.locator('.cluster-picture'), 'a real cluster has none');
+    await terminal.run('kafka-server-stop --node-id=2; kafka-server-start -daemon broker-2.properties; sleep 60');
+    expect(await terminal.run('tail -n 1 logs/broker-2/server.log')).toContain('Invalid value 7d');
+    expect(await terminal.run('kafka-server-stop --node-id=3')).toContain('came too early');
+  });
+
   test("shows a drill's debriefing and its incident, and lets the user resize the guide", async () => {
     const visitor = new Visitor(await browser.open({ viewport: { width: 1000, height: 768 } }));
     const { guide, terminal, page } = visitor;

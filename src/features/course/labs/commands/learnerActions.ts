@@ -106,6 +106,9 @@ export function next(context: CliContext, { format, shell }: FormatOption & Cons
     const hasUnreadText = attempt.stepProgress.doneMs === null && printer.hasTextAfter(oldStep);
     const repeats = attempt.unansweredQuestion ? [] : await failedCommands(context, attempt, format);
     const leftOut = hasUnreadText ? await leftOutCommands(context, attempt) : [];
+    const endsStep = attempt.stepProgress.doneMs === null && !attempt.unansweredQuestion && attempt.passesAllChecks;
+    // The next step's set-up changes the cluster.
+    if (endsStep && format !== 'json') await printer.printEndedHarm(oldStep);
     const result = await attempt.next(/* allowShell */ shell === true);
     if (format === 'json') printLabJson(context, attempt, result);
     else {

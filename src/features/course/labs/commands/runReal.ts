@@ -55,6 +55,9 @@ export async function runReal(
   const { lab } = readRunnableFile(file);
   if (!lab) throw new CliRefusal(['{0} is not a lab: it has no front matter that describes its cluster', file]);
   const commands = commandsOf(lab);
+  // Kafka's stop script signals processes of this computer, which may belong to another cluster.
+  if (lab.frontMatter.operator)
+    throw new CliRefusal(["{0} stops brokers with Kafka's scripts. --real cannot do that", file]);
   if (commands.some(failsZooKeeper)) throw new CliRefusal(['{0} lets ZooKeeper fail. --real cannot do that', file]);
   const faults = faultsIn(commands);
   if (faults.length > 0 && options.with === undefined && !context.isInteractive)

@@ -2,6 +2,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { Sandbox } from '../../../../process/sandbox';
+import { labsFolder } from '../builtInLabs';
 import { oneLine, shellIn, TypedShell } from '../verdict/prompt';
 import { carefulWays, hastyWays } from './restartWays';
 
@@ -84,6 +85,22 @@ describe("an operator's folder", () => {
       sandbox.shell(commands.join('\n'));
       expect(sandbox.run('kafka-lab lab check').exitCode).toBe(0);
       expect(readFileSync(join(sandbox.folder, 'broker-1.properties'), 'utf8')).toBe('mine');
+    });
+
+    test('--real refuses the lab before it connects', () => {
+      sandbox = new Sandbox();
+      const file = join(labsFolder, '45-rolling-restart.md');
+      const { stderr, exitCode } = sandbox.run([
+        'kafka-lab',
+        'lab',
+        'run',
+        file,
+        '--real',
+        'localhost:9092',
+        '--kafka-home',
+        '.',
+      ]);
+      expect([exitCode, stderr]).toEqual([1, expect.stringContaining("stops brokers with Kafka's scripts")]);
     });
 
     test('an export brings the folder to another computer', () => {

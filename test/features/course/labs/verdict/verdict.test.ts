@@ -8,9 +8,7 @@ test('a command that loses the record gets the reason and undo, once, and costs 
   const printed = await shell.type(
     `kafka-leader-election ${server} --election-type unclean --topic refunds --partition 0`,
   );
-  expect(oneLine(printed)).toMatch(
-    /✗ number of lost .* refunds is 1.*That blocks this step\. To go on, run: \$ undo/,
-  );
+  expect(oneLine(printed)).toMatch(/✗ number of lost .* refunds is 1.*That blocks this step\. To go on, run: \$ undo/);
   expect(await shell.type('kafka-lab clock advance 1s')).not.toContain('✗ ');
   expect(await shell.type('kafka-lab undo 2')).not.toContain('✗ ');
   expect(await shell.type('kafka-lab broker start 3')).toContain('Step 5 is done.');
