@@ -17,7 +17,7 @@ import {
 import { keepPreparedFiles, type NamedFiles, plainFilesIn } from '../../../../storage/files/preparedFiles';
 import { bytesToExport, restoreCluster, saveCluster } from '../../../../storage/files/savedClusters';
 import { clusterFileIn, labFolder } from '../../../../storage/locations/clusterPaths';
-import { preparedFolderName } from '../../../../storage/locations/operatorFolder';
+import { operatorFolderOf, preparedFolderName } from '../../../../storage/locations/operatorFolder';
 import { firstBytes, isClusterFile, pathExists } from '../../../../storage/store/clusterFile';
 import { inLanguage } from '../catalog/labCatalog';
 import { ownId, withId } from '../catalog/ownId';
@@ -104,7 +104,9 @@ export class LabFolder {
       for (const name of fileSystem().list(this.path))
         if (isAttemptFile(name)) fileSystem().removeIfExists(join(this.path, name));
       const prepared = join(this.path, preparedFolderName);
-      for (const name of plainFilesIn(prepared).keys()) fileSystem().remove(join(prepared, name));
+      // An operator's folder may also have files of the learner. The set-up writes its own ones again.
+      const oldNames = operatorFolderOf(this.cluster) === prepared ? [] : plainFilesIn(prepared).keys();
+      for (const name of oldNames) fileSystem().remove(join(prepared, name));
       for (const { name, text } of files) fileSystem().write(join(this.path, name), text, { mode: 0o644 });
     });
     markOperatorFolder(this.path, readLab(this.text).lab?.frontMatter.operator === true);

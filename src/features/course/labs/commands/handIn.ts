@@ -4,7 +4,9 @@ import { withFileErrors } from '../../../../host/files/fileErrors';
 import { replaceText } from '../../../../host/files/wholeText';
 import { currentHost } from '../../../../host/host';
 import { join } from '../../../../host/paths';
+import { absolutePath, currentCommand } from '../../../../host/process/commandState';
 import { isLabId, startedLabIds } from '../../../../storage/locations/clusterPaths';
+import { currentActivity } from '../../../common/activity/current';
 import { runPrompt } from '../../../common/command/ask';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { printHintLine } from '../../../common/command/hint';
@@ -101,5 +103,6 @@ export function writeHandIn(
   // An existing file is replaced only if it contains this marker.
   const marker = `"kind": "${kind}"`;
   writeOutput(context, file, `${lines.join('\n')}\n`, marker);
-  return file;
+  // Our prompt has gone into that folder by itself, so the learner would not find the file later.
+  return currentActivity().ownFolder === currentCommand().folder ? absolutePath(file) : file;
 }

@@ -72,6 +72,17 @@ describe("an operator's folder", () => {
     expect(existsSync(join(folderOf(shell), 'logs', 'broker-2', 'server.log'))).toBe(true);
   });
 
+  test('a hand-in says where it is, and stays when the lab begins again', async () => {
+    const shell = await shellIn(45, 1, 'echo oops > broker-2.properties');
+    const file = join(folderOf(shell), 'kim-rolling-restart.json');
+    expect((await shell.type('kafka-lab lab hand-in --name kim')).replaceAll(/\s/g, '')).toContain(
+      file.replaceAll(' ', ''),
+    );
+    await shell.type('kafka-lab lab start 45 --again');
+    expect(existsSync(file)).toBe(true);
+    expect(await shell.type('grep -c node.id=2 broker-2.properties')).toBe('1\n');
+  });
+
   describe("in the user's own shell", () => {
     let sandbox: Sandbox;
     afterEach(() => sandbox.remove());
