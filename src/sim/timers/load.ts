@@ -13,9 +13,9 @@ import { nextTickMs } from './ticks';
 
 /** The first write after a change comes before a restarted broker has joined. So every restart misses records. */
 const firstWriteMs = 500;
-const shortestPauseMs = 2000;
-/** The pause doubles whenever the time without a change has doubled. So a jump of the clock by years stays fast. */
-const writesPerDoubling = 64;
+const shortestPauseMs = 5000;
+/** The pause doubles whenever the time without a change has doubled. So long waits and trials stay fast. */
+const writesPerDoubling = 2;
 
 export function loadEvent(view: ClusterView): DueEvent {
   const startMs = lastChangeMs(view) + firstWriteMs;

@@ -19,10 +19,10 @@ async function loadedCluster(profile = '4.3-kraft') {
   await lab('replication load pay');
 }
 
-test.each(['4.3-kraft', '2.8-zk'])('%s: each partition gets an acknowledged record every 2 s', async (profile) => {
+test.each(['4.3-kraft', '2.8-zk'])('%s: each partition gets an acknowledged record every 5 s', async (profile) => {
   await loadedCluster(profile);
-  await lab('clock advance 1m', 'assert records␠pay␠acks-all␠60', 'verify');
-  expect(logEnds(3)).toEqual([30, 30]);
+  await lab('clock advance 20s', 'assert records␠pay␠acks-all␠8', 'verify');
+  expect(logEnds(3)).toEqual([4, 4]);
 });
 
 test('even the fastest restart misses a record in each partition', async () => {
@@ -35,7 +35,7 @@ test('even the fastest restart misses a record in each partition', async () => {
 
 test('the ledger has the writes that a small ISR refuses', async () => {
   await loadedCluster();
-  await lab('broker stop 2 3', 'clock advance 10s', 'assert records␠pay␠refused␠at␠least␠10');
+  await lab('broker stop 2 3', 'clock advance 10s', 'assert records␠pay␠refused␠at␠least␠4');
   expect(logEnds(1)).toEqual([0, 0]);
 });
 
@@ -47,7 +47,7 @@ test('the records do not depend on how the clock moves, and a year has few', asy
   await lab(...Array(8).fill('clock advance 150s'));
   expect(logEnds(1)).toEqual(inOneJump);
   await lab('clock advance 365d');
-  expect(logEnds(1)[0]).toBeLessThan(1500);
+  expect(logEnds(1)[0]).toBeLessThan(60);
 });
 
 test('--off ends the load, and fault clear does not', async () => {

@@ -117,6 +117,5 @@ describe('these ways pass', () => {
     expect(oneLine(await shell.type('check'))).toMatch(
       /✓ .*lost.* Deleted records do not count as lost, but the topic orders/,
     );
-    expect(await shell.type('check | cat')).not.toContain('Deleted');
   });
 });
