@@ -28,6 +28,7 @@ const withoutWarnings = [
   // Drills and practice give nothing away, and labs try their commands on a copy.
   'features/course/drills/',
   'features/course/practice/',
+  'features/course/labs/attempt/labAdvisor.ts: await runAll',
   'features/course/labs/attempt/stepTrial.ts',
   'features/course/labs/verdict/callShape.ts',
   // The pages of status and explain

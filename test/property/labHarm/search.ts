@@ -87,7 +87,9 @@ class StepSearch {
       await runAll(sandbox, ['kafka-lab clock advance 10m']);
       solved.push(statesNow());
     }
-    for (const [name, act] of topics.length > 0 ? harmful : []) {
+    // The topics of the step's beginning are gone then, and the new cluster has no past to compare with.
+    const replacesCluster = solutionOf(step, progress).some((command) => command.startsWith('kafka-lab init'));
+    for (const [name, act] of topics.length > 0 && !replacesCluster ? harmful : []) {
       const topic = topics[plan.choose(topics.length)];
       const way = await this.solveWith(
         (view) => stateOf(view, topic) && act.commands(view, topic, stateOf(view, topic)),
