@@ -49,5 +49,5 @@ export const realClusterSentences = {
     '{0}{은/는} Apache Kafka 설치 폴더가 아닙니다. libs/kafka-clients-VERSION.jar가 없습니다',
   'The console producer for {0} exited with code {1}': '{0}에 쓰던 콘솔 프로듀서가 종료 코드 {1}{으로/로} 끝났습니다',
   "{0} stops brokers with Kafka's scripts. --real cannot do that":
-    '{0}{은/는} Kafka 스크립트로 브로커를 중지합니다. --real로는 실행할 수 없습니다',
+    '{0}{은/는} Kafka 스크립트로 브로커를 종료합니다. --real로는 실행할 수 없습니다',
 } as const;

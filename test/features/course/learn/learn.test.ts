@@ -8,8 +8,10 @@ import { oneLine, TypedShell } from '../labs/verdict/prompt';
 
 const withHints = { KAFKA_LAB_NO_HINTS: '' };
 
-test('each core lab names exercises that exist', () => {
-  for (const { exercises = [] } of courseLabs(projectFolder, 'en').filter(({ isCore }) => isCore))
+test('the labs name exercises that exist', () => {
+  const lists = courseLabs(projectFolder, 'en').flatMap(({ exercises }) => (exercises ? [exercises] : []));
+  expect(lists).not.toEqual([]);
+  for (const exercises of lists)
     expect(exercisesNamed(projectFolder, exercises).map(({ id }) => id)).toEqual(exercises);
 });
 
