@@ -6,7 +6,7 @@ export const harmSentences = {
   'records of {0} were deleted': '{0}의 레코드가 삭제됨',
   'Kafka removed records of {0} because of {1}': '{1} 때문에 Kafka가 {0}의 레코드를 지움',
   '{0} has fewer replicas: {1} instead of {2}': '{0}의 레플리카가 {2}개에서 {1}개로 줄어듦',
-  '{0} has lost acknowledged records': '{0}에서 확인 응답을 받은 레코드가 유실됨',
+  '{0} has lost acknowledged records': '{0}에서 성공 응답을 받은 레코드가 유실됨',
   'The checks pass, but {0}': '검사는 통과했지만 피해가 남았습니다. {0}',
   'Real Kafka has no way back from that. Here you can start the step again: {0}':
     '실제 Kafka에서는 되돌릴 수 없습니다. 여기서는 단계를 다시 시작할 수 있습니다: {0}',
