@@ -8,6 +8,7 @@ import { bundle, projectFolder } from './bundles.mjs';
 const rareModules = [
   /^src\/features\/(?:advice|course\/(?:drills|exams|labs|learn|practice|share))\//,
   /^src\/features\/\w+\/(?:checks|commandsOnPath|completion|copies|docker|servers|watch)\//,
+  /^src\/features\/(?:operations\/setup\/initFromCompose|views\/picture\/(?:pageText|serve|svg))\.ts$/,
   /^src\/site\/(?:accident\/accidentFilm|lesson\/practiceLesson)\.ts$/,
   /^src\/kafka\/tools\/(?!(?:topics|console-producer|console-consumer)\/)[^/]+\/run\.ts$/,
 ];
