@@ -215,6 +215,8 @@ function afterWaitingMessages(): Promise<void> {
 
 async function handleSignals(): Promise<void> {
   const own = runningProcess();
+  // A caller may use the host before it awaits this call, and must still be the running process then.
+  await undefined;
   await giveWay(afterWaitingMessages());
   if (!own.place.signal?.aborted) return;
   for (const cleanUp of own.cleanUps) cleanUp();
