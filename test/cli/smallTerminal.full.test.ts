@@ -67,7 +67,7 @@ describe.runIf(hasScript).each(['en_US.UTF-8', 'ko_KR.UTF-8'])('on a terminal of
     const list = await show('kafka-lab lab list');
     expectOneScreen(list);
     expect(list).toMatch(/: kafka-lab lab(?: start 1)? {4}/);
-    expect(list.match(/^\d+/gm)!.join(' ')).toBe('1 2 3 4 5 6 7 9 19');
+    expect(list.match(/^\d+/gm)!.join(' ')).toBe('1 2 3 4 5 6 7 9 19 45');
     expect(list).toContain('21, 15, 10, 42, 43, 37');
     const all = (await show('kafka-lab lab list --all')).split('\n');
     expect(tooWide(all)).toEqual([]);
@@ -92,7 +92,7 @@ test.runIf(hasScript)('only a terminal gets the hint of a drill, and the mark of
 test.runIf(hasScript)('the last core lab offers practice, and kafka-lab alone says what waits', async () => {
   const where = new Sandbox();
   const show = (command) => where.onTerminal(`stty cols 80; ${command}`, []);
-  for (const words of ['lab start 19', 'lab goto 6', 'lab skip']) where.run(`kafka-lab ${words}`);
+  for (const words of ['lab start 45', 'lab goto 5', 'lab skip']) where.run(`kafka-lab ${words}`);
   expect(await show('kafka-lab lab status')).toMatch(/Core path: . of \d+.*lab start 1\b[\s\S]*kafka-lab practice/);
   where.run('kafka-lab practice find-stopped-brokers');
   expect(await show('kafka-lab')).toContain('Exercise 1 of 1 is waiting');
