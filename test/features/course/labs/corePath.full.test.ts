@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { answerCall } from '../../../../src/commands';
@@ -32,6 +32,16 @@ function outcomeOf(view, showsAcks) {
   ]);
 }
 
+/** A step may edit a broker's file. A second run must find the file as the first one did. */
+function checkpointWithFiles(sandbox, name) {
+  const restoreCluster = sandbox.checkpoint(name);
+  const files = sandbox.files();
+  return () => {
+    restoreCluster();
+    for (const [file, bytes] of files) writeFileSync(join(dirname(dirname(sandbox.cluster)), file), bytes);
+  };
+}
+
 describe.each(core)('lab %i', (number) => {
   const { lab } = bundledLab(projectFolder, String(number));
 
@@ -50,10 +60,10 @@ describe.each(core)('lab %i', (number) => {
       for (const step of lab.steps) {
         await runAll(sandbox, step.setup);
         const commands = solutionOf(step, scenario);
-        const restoreBeginning = sandbox.checkpoint('begin');
+        const restoreBeginning = checkpointWithFiles(sandbox, 'begin');
         await runAll(sandbox, commands);
         const outcome = readOutcome();
-        const restoreEnd = sandbox.checkpoint('end');
+        const restoreEnd = checkpointWithFiles(sandbox, 'end');
         for (const [index, command] of commands.entries()) {
           for (const [option] of command.matchAll(/ --\S+(?: [^-\s]\S*)?/g)) {
             restoreBeginning();

@@ -16,7 +16,7 @@ import { labsFolder, originals } from './builtInLabs';
 import { host } from './verdict/learner';
 
 /** The conclusions are true without a wait that no check needs, and without a consumer that only looks. */
-const needsNoCheck = /^kafka-lab (?:clock advance|settle)|^kafka-console-consumer(?!.*--group)/s;
+const needsNoCheck = /^sleep |^kafka-lab (?:clock advance|settle)|^kafka-console-consumer(?!.*--group)/s;
 
 /** The other commands that a step passes without. `lab check` names them above the conclusion. */
 const unchecked: Readonly<Record<string, RegExp>> = {

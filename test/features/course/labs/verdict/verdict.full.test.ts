@@ -20,7 +20,7 @@ test('the records of one command may come one by one, and a command that is too 
   expect(oneLine(await shell.type('kafka-lab broker stop 3'))).toContain('✗ That command came too early.');
   await shell.type('kafka-lab undo');
   expect(oneLine(await shell.type(`printf 'a\\nb\\n' | ${write('a').split('| ')[1]}`))).toMatch(
-    /✗ .*It has to stop before/,
+    /✗ .*It must be down when you write the other two/,
   );
   await shell.type('kafka-lab undo');
   for (const command of [write('one'), 'kafka-lab broker stop 3', write('two'), write('three')])
