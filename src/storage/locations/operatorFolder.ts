@@ -1,5 +1,6 @@
 import { fileSystem } from '../../host/host';
-import { dirname, join } from '../../host/paths';
+import { basename, dirname, join } from '../../host/paths';
+import { homeFolderName } from './clusterPaths';
 
 // In a lab with `operator: true`, the learner works in the *operator's folder*. It has the files that the set-up has
 // written, and a log for each broker.
@@ -13,5 +14,6 @@ export const operatorMarkerIn = (folder: string): string => join(folder, '.kafka
 /** The operator's folder of a cluster: the prepared files of a started lab, or the working directory of `lab run`. */
 export function operatorFolderOf(clusterFile: string): string | undefined {
   const home = dirname(clusterFile);
-  return [join(home, preparedFolderName), dirname(home)].find((each) => fileSystem().exists(operatorMarkerIn(each)));
+  const folder = basename(home) === homeFolderName ? dirname(home) : join(home, preparedFolderName);
+  return fileSystem().exists(operatorMarkerIn(folder)) ? folder : undefined;
 }
