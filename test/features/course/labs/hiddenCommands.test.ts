@@ -124,6 +124,7 @@ describe('goals', () => {
     expect(await type('check')).toMatch(/^✗ Not reached: One is down\. ✓ All is kept\. The step is not done/);
     expect(await type('hint')).toMatch(/^✗ Not reached: One is down\. .*broker 3.*pay-0/);
     expect(inPipe('kafka-lab lab check')).toMatch(/^✗ .*broker 3.*\n✗ .*pay-0/);
+    expect(inPipe('kafka-lab lab hint')).toMatch(/^✗ One is down\.\n/);
     expect(await type('kafka-lab broker stop 3')).toContain('✓ One is down. ✓ All is kept. Step 1 is done.');
   });
 

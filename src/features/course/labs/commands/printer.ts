@@ -231,7 +231,7 @@ export class LabPrinter {
   private printGoal({ markdown }: Goal, hasPassed: boolean): void {
     const mark = hasPassed ? this.paint.good('✓') : this.paint.bad('✗');
     // A goal is worded as a fact, so it would contradict the cross.
-    const text = hasPassed ? markdown : this.translate(['Not reached: {0}', markdown]);
+    const text = hasPassed || keepsOldText(this.context) ? markdown : this.translate(['Not reached: {0}', markdown]);
     const lines = markdownLines(text, this.columns - '✓ '.length, this.paint);
     this.print(...lines.map((line, at) => `${at === 0 ? mark : ' '} ${line}`));
   }
