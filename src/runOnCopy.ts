@@ -36,8 +36,7 @@ export async function errorOnCopy(
   const { folder, environment } = currentCommand();
   try {
     return await inScratchFolder('trial', (home) => {
-      const copy = clusterFileIn(home);
-      saveCluster(path, copy);
+      saveCluster(path, clusterFileIn(home));
       const place = { folder, environment: { ...environment, KAFKA_LAB_HOME: home }, ownsProcess: false };
       // With a held file, a consumer does not wait in real time for members that run only in the original.
       return runWithState(innerCommandState(place), () =>

@@ -103,6 +103,25 @@ export function batchSize({ records }: Pick<RecordBatch, 'records'>): number {
   return batchOverheadBytes + records.length;
 }
 
+type PlainFields = Pick<
+  RecordBatch,
+  'baseOffset' | 'leaderEpoch' | 'isControl' | 'baseTimestampMs' | 'maxTimestampMs' | 'recordCount' | 'records'
+>;
+
+/** A batch without a producer id and without compression, such as one of the metadata log. */
+export function plainBatch(batch: PlainFields): RecordBatch {
+  const allFields = {
+    ...batch,
+    lastOffset: batch.baseOffset + batch.recordCount - 1,
+    compression: 0, // none
+    isTransactional: false,
+    producerId: -1,
+    producerEpoch: -1,
+    baseSequence: -1,
+  };
+  return { ...allFields, checksum: batchChecksum(allFields) };
+}
+
 /** The CRC-32C of a batch, from its attributes to the end of its records. */
 export function batchChecksum(batch: ChecksumFields): number {
   return crc32c([checksummedHeader(batch), batch.records]);

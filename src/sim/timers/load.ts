@@ -3,7 +3,7 @@
 
 import { toBytes } from '../../base/bytes';
 import { isFailure } from '../../base/protocol/errors';
-import { batchChecksum, type RecordBatch } from '../../base/protocol/recordBatch';
+import { plainBatch, type RecordBatch } from '../../base/protocol/recordBatch';
 import { BatchBuilder } from '../../base/protocol/records';
 import { storeRefusal } from '../broker/refusedBatches';
 import { appendBatch } from '../log/append';
@@ -50,19 +50,15 @@ function writeLoad(turn: Turn): void {
 function batchAt(nowMs: number): RecordBatch {
   const builder = new BatchBuilder(0);
   builder.add(nowMs, null, toBytes(new Date(nowMs).toISOString()));
-  const fields = {
+  const { recordCount, baseTimestampMs, maxTimestampMs } = builder;
+  const records = builder.records();
+  return plainBatch({
     baseOffset: 0,
-    lastOffset: 0,
-    recordCount: 1,
-    compression: 0,
-    isTransactional: false,
+    leaderEpoch: -1,
     isControl: false,
-    baseTimestampMs: builder.baseTimestampMs,
-    maxTimestampMs: builder.maxTimestampMs,
-    producerId: -1,
-    producerEpoch: -1,
-    baseSequence: -1,
-    records: builder.records(),
-  };
-  return { ...fields, leaderEpoch: -1, checksum: batchChecksum(fields) };
+    recordCount,
+    baseTimestampMs,
+    maxTimestampMs,
+    records,
+  });
 }

@@ -4,6 +4,7 @@ import { minInsyncReplicas } from '../../../sim/model/effectiveConfig';
 import { isBroker } from '../../../sim/model/liveness';
 import { LogConfig } from '../../../sim/model/logConfig';
 import type { ClusterView } from '../../../sim/model/turn';
+import { limitOf } from '../../common/harm/protections';
 import type { Call } from './call';
 import { settingsOf, type TypedSetting } from './settingPlaces';
 import { topicsOf } from './targets';
@@ -79,8 +80,6 @@ export function lastingEffectOfSetting(
       return undefined;
   }
 }
-
-const limitOf = (value: number): number => (value < 0 ? Number.POSITIVE_INFINITY : value);
 
 export function nameAtTopic({ profile }: Call, { level, name }: TypedSetting): string | undefined {
   if (level !== 'broker') return level === 'topic' ? name : undefined;

@@ -67,7 +67,7 @@ class HarmSearch {
         states: new Map(),
         endOffsets: new Map(),
       });
-    if (record.type === 'RemoveTopicRecord' || isDeletionMark(record)) this.topics.delete(record.topicId);
+    if (deletesTopic(record)) this.topics.delete(record.topicId);
     if (record.type === 'AppendRecord') this.noteAppend(record);
     if (record.type === 'PartitionRecord' || record.type === 'PartitionChangeRecord') {
       const topic = this.topics.get(record.topicId);
@@ -87,7 +87,7 @@ class HarmSearch {
     if (!topic) return;
     if (record.type === 'ReplicaLogsRecord') this.noteRemoval(topic, record, cause);
     if (record.type === 'PartitionChangeRecord') this.noteReplicas(topic, record, cause);
-    if (record.type === 'RemoveTopicRecord' || isDeletionMark(record)) {
+    if (deletesTopic(record)) {
       const { name } = topic;
       this.topics.delete(record.topicId);
       this.deletedTopics.push({ kind: 'topic-deleted', topic: name, what: ['the topic {0} was deleted', name], cause });
@@ -159,8 +159,10 @@ class HarmSearch {
 }
 
 /** With ZooKeeper, a marked topic goes as soon as all its brokers run. */
-const isDeletionMark = (record: ClusterRecord): record is Extract<ClusterRecord, { type: 'TopicDeletionRecord' }> =>
-  record.type === 'TopicDeletionRecord' && record.mark === undefined;
+const deletesTopic = (
+  record: ClusterRecord,
+): record is Extract<ClusterRecord, { type: 'RemoveTopicRecord' | 'TopicDeletionRecord' }> =>
+  record.type === 'RemoveTopicRecord' || (record.type === 'TopicDeletionRecord' && record.mark === undefined);
 
 /** Applies the record, and returns the replicas that the partition has when its reassignment has ended. */
 function replicasAfter(

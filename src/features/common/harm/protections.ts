@@ -15,7 +15,8 @@ export const protections = [
 export type Protection = (typeof protections)[number];
 
 /** A negative limit means none. */
-export const limitOf = (value: string): number => (Number(value) < 0 ? Number.POSITIVE_INFINITY : Number(value));
+export const limitOf = (value: string | number): number =>
+  Number(value) < 0 ? Number.POSITIVE_INFINITY : Number(value);
 
 /** Whether a topic can lose records with the new value of a setting that it would have kept with the old one. */
 export function weakens(setting: string, old: string, now: string): boolean {

@@ -1,6 +1,6 @@
 import type { Message, Translator } from '../../../base/text/phrase';
 import type { ListedLab } from '../labs/catalog/listedLab';
-import { type CoursePlan, firstDrillOffer, nameOf, progressSentences } from './coursePlan';
+import { anyDrill, type CoursePlan, firstDrillOffer, nameOf, progressSentences } from './coursePlan';
 
 /** What a learner can do after the labs with these ids. */
 const abilities: readonly (readonly [ability: Message, labIds: readonly string[]])[] = [
@@ -51,7 +51,7 @@ function missed({ progress }: CoursePlan, core: readonly ListedLab[]): readonly 
 }
 
 function waysOn({ progress }: CoursePlan): readonly Message[] {
-  const drill = progress.drillsFinished === 0 ? firstDrillOffer.command : 'kafka-lab drill start';
+  const drill = progress.drillsFinished === 0 ? firstDrillOffer.command : anyDrill.command;
   return [
     ["A real cluster has no `kafka-lab` and no undo, only Kafka's own programs."],
     ['One page to take to work: `kafka-lab learn --real-cluster`'],

@@ -2,8 +2,8 @@ import { encodeMessage } from '../../../base/protocol/flexibleMessage';
 import { kraftVersion, kraftVoters, leaderChange } from '../../../base/protocol/metadataRecords';
 import type { QuorumVoter } from '../../model/storage';
 import type { ClusterView } from '../../model/turn';
+import type { ControlRecord } from './controlBatch';
 import { voters } from './quorum';
-import type { ControlRecord } from './quorumBatch';
 import type { MetadataEntry } from './readMetadataLog';
 import { voterAddress } from './voterAddress';
 

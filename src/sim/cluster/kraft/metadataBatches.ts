@@ -1,10 +1,10 @@
 import { encodeMetadataRecord } from '../../../base/protocol/metadataRecords';
-import type { RecordBatch } from '../../../base/protocol/recordBatch';
+import { plainBatch, type RecordBatch } from '../../../base/protocol/recordBatch';
 import { BatchBuilder } from '../../../base/protocol/records';
 import type { ClusterView } from '../../model/turn';
+import { controlBatch } from './controlBatch';
 import { controlRecordOf, isControlEntry } from './controlEntries';
 import { metadataEndOffset, noOpIntervalMs } from './metadataLog';
-import { controlBatch, quorumBatch } from './quorumBatch';
 import { type MetadataEntry, readMetadataLog } from './readMetadataLog';
 import { toMetadataRecord } from './toMetadataRecord';
 
@@ -90,7 +90,7 @@ function batchOf(view: ClusterView, entries: readonly MetadataEntry[]): RecordBa
   const builder = new BatchBuilder(/* batchSize */ Number.MAX_SAFE_INTEGER);
   for (const entry of entries)
     builder.add(entry.timeMs, /* key */ null, encodeMetadataRecord(toMetadataRecord(view, entry)));
-  return quorumBatch({
+  return plainBatch({
     baseOffset: first.offset,
     leaderEpoch: first.epoch,
     isControl: false,

@@ -1,10 +1,10 @@
 import { concatBytes } from '../../../base/bytes';
 import { encodeMessage } from '../../../base/protocol/flexibleMessage';
 import { encodeMetadataRecord, type MetadataRecord, snapshotHeader } from '../../../base/protocol/metadataRecords';
-import { batchOverheadBytes, type RecordBatch } from '../../../base/protocol/recordBatch';
+import { batchOverheadBytes, plainBatch, type RecordBatch } from '../../../base/protocol/recordBatch';
 import { BatchBuilder } from '../../../base/protocol/records';
 import { asTimestamp } from '../../../base/protocol/timestamp';
-import { type ControlRecord, controlBatch, quorumBatch } from './quorumBatch';
+import { type ControlRecord, controlBatch } from './controlBatch';
 
 /** RaftSnapshotWriter writes records in lists of this size, and never splits a list. */
 const recordsPerList = 1024;
@@ -38,7 +38,7 @@ export function* snapshotBatches(frame: SnapshotFrame, records: Iterable<Metadat
   const flush = function* (): Iterable<RecordBatch> {
     if (recordCount === 0) return;
     const batch = { baseOffset: offset, leaderEpoch: epoch, isControl: false, recordCount };
-    yield quorumBatch({
+    yield plainBatch({
       ...batch,
       baseTimestampMs: asTimestamp(timeMs),
       maxTimestampMs: asTimestamp(timeMs),

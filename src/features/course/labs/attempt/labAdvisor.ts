@@ -103,7 +103,9 @@ export class LabAdvisor {
     if (!folder.hasStepStart(step.number)) return [];
     const firstOffset = firstOffsetOfStep(this.host, folder.cluster, folder.stepStartPath(step.number));
     const harms = this.host.withCluster(folder.cluster, (session) => session.read((view) => search(view, firstOffset)));
-    return harms.filter(({ topic }) => wordsInCommandsOf(this.lab).has(topic));
+    if (harms.length === 0) return harms;
+    const labWords = wordsInCommandsOf(this.lab);
+    return harms.filter(({ topic }) => labWords.has(topic));
   }
 
   private harmOfSolutions(stepStart: string, step: Step): Promise<readonly Harm[] | undefined> {

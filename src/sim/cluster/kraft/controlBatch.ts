@@ -1,28 +1,8 @@
 import { BinaryWriter } from '../../../base/protocol/binary';
 import { controlTypes } from '../../../base/protocol/controlTypes';
-import { batchChecksum, type RecordBatch } from '../../../base/protocol/recordBatch';
+import { plainBatch, type RecordBatch } from '../../../base/protocol/recordBatch';
 import { BatchBuilder } from '../../../base/protocol/records';
 import { asTimestamp } from '../../../base/protocol/timestamp';
-
-/** The variable fields of a batch in the metadata log or a snapshot. Such batches have no producer or compression. */
-type QuorumBatch = Pick<
-  RecordBatch,
-  'baseOffset' | 'leaderEpoch' | 'isControl' | 'baseTimestampMs' | 'maxTimestampMs' | 'recordCount' | 'records'
->;
-
-/** A batch of __cluster_metadata or of one of its snapshots. */
-export function quorumBatch(batch: QuorumBatch): RecordBatch {
-  const allFields = {
-    ...batch,
-    lastOffset: batch.baseOffset + batch.recordCount - 1,
-    compression: 0, // none
-    isTransactional: false,
-    producerId: -1,
-    producerEpoch: -1,
-    baseSequence: -1,
-  };
-  return { ...allFields, checksum: batchChecksum(allFields) };
-}
 
 /** A control record: its type, and its encoded message without the version prefix. */
 export type ControlRecord = readonly [type: (typeof controlTypes)[number], value: Uint8Array];
@@ -41,7 +21,7 @@ export function controlBatch(
     const key = new BinaryWriter().int16(0).int16(controlTypes.indexOf(type)).toBuffer();
     builder.add(header.timeMs, key, new BinaryWriter().int16(0).raw(value).toBuffer());
   }
-  return quorumBatch({
+  return plainBatch({
     baseOffset: header.offset,
     leaderEpoch: header.epoch,
     isControl: true,
