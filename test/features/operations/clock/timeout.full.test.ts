@@ -42,7 +42,8 @@ test('a lab with --shell has the limit too', () => {
 });
 
 test('a sleep that ends beside endless work prints a note', async () => {
-  const script = '(sleep 5; touch woken) & until [ -e woken ]; do :; done; date +%T';
+  // The file exists from the start: each look for a missing one opens the cluster, too slowly for the script's limit.
+  const script = 'touch woken; (sleep 5; echo >woken) & until [ -s woken ]; do :; done; date +%T';
   const expected = { stdout: '00:00:05\n', stderr: note };
   expect(await (await newCluster()).shell(script)).toMatchObject(expected);
   expect(inBash(await newCluster(), script, newSandbox().folder)).toMatchObject(expected);
