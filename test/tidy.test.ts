@@ -36,6 +36,7 @@ const forCommands = [
   'features/common/command',
   'features/common/checks',
   'features/common/harm',
+  'features/common/obstacles',
 ];
 
 /**
@@ -137,6 +138,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   ],
   'features/common/commandsOnPath': forCommands,
   'features/common/harm': forCommands,
+  'features/common/obstacles': ['base', 'sim'],
   'features/common/wire': [
     'host/process/wallClock',
     'host/node/sockets',

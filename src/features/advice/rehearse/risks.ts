@@ -1,16 +1,18 @@
 import { brokerIdList } from '../../../base/protocol/fields';
 import { partitionText } from '../../../base/protocol/topicPartition';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
-import { dirsWithFault } from '../../../sim/cluster/fullDisks';
 import { requiredIsrSize } from '../../../sim/log/replication';
 import { catchingUpUntilMs } from '../../../sim/model/catchUp';
 import type { ClusterNode } from '../../../sim/model/cluster';
 import { roundTripMs } from '../../../sim/model/linkedNodes';
 import { isBroker, isConsideredAlive, servingBrokerIds } from '../../../sim/model/liveness';
+import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../sim/model/turn';
 import { clientPhrases, Reachability } from '../../../sim/story/reachability';
 import { clientPlace } from '../../../storage/sessions/clientPlace';
-import { confirmsWrites } from '../../common/command/obstacles';
+import { confirmsWrites } from '../../common/obstacles/blockedWrites';
+import { fullDisk, missedDecisions, sessionObstacle, slowFollower } from '../../common/obstacles/nodeObstacles';
+import { type Obstacle, type ObstacleTable, type Wording, worded } from '../../common/obstacles/obstacle';
 
 // A risk is a problem that exists before a rehearsal. The rehearsal has no steady traffic and no clients, so it would
 // not notice that a follower is slow, or that clients cannot reach a new leader.
@@ -61,36 +63,66 @@ export function outageRisks({ refusing }: PartitionSurvey): readonly Phrase[] {
   return [['Writes with acks=all already fail or wait in {0}: {1}', count, firstNames(refusing)]];
 }
 
+const wordings: ObstacleTable<Wording> = {
+  'missing-broker': 'as-is',
+  'never-started': 'as-is',
+  'not-running': 'as-is',
+  frozen: 'as-is',
+  'full-disk': (_, { nodes: [id] }) => ['A disk of broker {0} is full', id!],
+  'failed-dir': 'as-is',
+  joining: sessionRisk,
+  'blocked-heartbeats': sessionRisk,
+  'missed-decisions': sessionRisk,
+  'zookeeper-down': 'as-is',
+  'zookeeper-emptied': 'as-is',
+  'no-controller': 'as-is',
+  'no-leader': 'as-is',
+  cut: 'as-is',
+  delay: 'as-is',
+  'wrong-address': 'as-is',
+  unreachable: 'as-is',
+  'slow-follower': (_, { nodes: [id] }) => ['Broker {0} is a slow follower', id!],
+  'catching-up': 'as-is',
+  throttle: 'as-is',
+};
+
+function sessionRisk(view: ClusterView, { nodes: [id] }: Obstacle): Phrase {
+  const hasSession = isConsideredAlive(view.node(id!)!);
+  return [hasSession ? 'Broker {0} is cut off from the controller' : 'Broker {0} runs, but has no session', id!];
+}
+
 /** The faults of the running brokers that `isAffected` selects, one sentence for each broker. */
-export function brokerRisks(view: ClusterView, isAffected: (id: number) => boolean): readonly Phrase[] {
+export function brokerRisks(view: StoredCluster, isAffected: (id: number) => boolean): readonly Phrase[] {
   const reachability = new Reachability(view);
   const serving = servingBrokerIds(view);
   const brokers = view.nodes().filter((node) => isBroker(node) && node.process === 'running' && isAffected(node.id));
   // Checking every pair of many brokers is slow, and needless without a fault or an unusual address.
   const canLinksFail = view.cuts().length + view.delays().length > 0 || !reachability.addresses.areAllDefaultLocalhost;
   const peers = canLinksFail ? brokers : [];
-  const riskOf = (broker: ClusterNode): Phrase | undefined => {
+  const obstacleOf = (broker: ClusterNode): Obstacle | undefined => {
     const { id } = broker;
+    const unreachable = (from: Phrase, problem: Phrase): Obstacle => ({
+      kind: 'unreachable',
+      nodes: [id],
+      text: ['{0} cannot reach broker {1}: {2}', from, id, problem],
+    });
     const place = clientPlace();
     const clientProblem = reachability.whyUnreachable(place, broker);
-    if (clientProblem) return ['{0} cannot reach broker {1}: {2}', clientPhrases[place], id, clientProblem];
-    if (!serving.has(id))
-      return [
-        isConsideredAlive(broker) ? 'Broker {0} is cut off from the controller' : 'Broker {0} runs, but has no session',
-        id,
-      ];
-    if (view.faultSinceMs('slow-follower', String(id)) !== undefined) return ['Broker {0} is a slow follower', id];
-    if (dirsWithFault(view, 'full-disk', broker).length > 0) return ['A disk of broker {0} is full', id];
+    if (clientProblem) return unreachable(clientPhrases[place], clientProblem);
+    if (!serving.has(id)) return sessionObstacle(view, broker) ?? missedDecisions(id);
+    const fault = slowFollower(view, id) ?? fullDisk(view, broker);
+    if (fault) return fault;
     const others = peers.filter((peer) => peer !== broker);
     for (const peer of others) {
       const problem = reachability.whyUnreachable(peer, broker);
-      if (problem) return ['{0} cannot reach broker {1}: {2}', ['The follower on broker {0}', peer.id], id, problem];
+      if (problem) return unreachable(['The follower on broker {0}', peer.id], problem);
     }
     const isSlow = (from: number | 'clients') => roundTripMs(view, from, id) >= slowRoundTripMs;
-    if (isSlow('clients') || others.some((peer) => isSlow(peer.id))) return ['A link of broker {0} is slow', id];
-    return undefined;
+    if (!isSlow('clients') && !others.some((peer) => isSlow(peer.id))) return undefined;
+    return { kind: 'delay', nodes: [id], text: ['A link of broker {0} is slow', id] };
   };
-  return brokers.map(riskOf).filter((risk) => risk !== undefined);
+  const obstacles = brokers.map(obstacleOf).filter((obstacle) => obstacle !== undefined);
+  return obstacles.map((obstacle) => worded(wordings, view, obstacle));
 }
 
 /** A simulated broker may catch up just in time to replace a lost one. An operator cannot count on that. */

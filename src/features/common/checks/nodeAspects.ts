@@ -10,7 +10,7 @@ import { zooKeeperProcess } from '../../../sim/model/zooKeeperState';
 import { causePhrase } from '../../../sim/story/causeText';
 import { Reachability } from '../../../sim/story/reachability';
 import { isSilent, zooKeeperFailureOf, zooKeeperProblem } from '../../../sim/story/zooKeeperFailure';
-import { nodeProblem } from '../command/obstacles';
+import { nodeProblem } from '../obstacles/nodeObstacles';
 import type { SubjectKind } from './aspect';
 import { NotFoundError } from './notFoundError';
 import { isTooHigh, offendingIds, type Pattern, wantedIds } from './pattern';

@@ -8,7 +8,7 @@ import { aliveBrokerIds } from '../../../sim/model/liveness';
 import { emptyLog, type ReplicaLog } from '../../../sim/model/log';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { knownLog } from '../command/knownLog';
-import { nodeProblem } from '../command/obstacles';
+import { nodeProblem } from '../obstacles/nodeObstacles';
 import type { Aspect, SubjectKind } from './aspect';
 import { NotFoundError } from './notFoundError';
 import { offendingIds, type Pattern, type Value, type ValueKind, wantedIds } from './pattern';

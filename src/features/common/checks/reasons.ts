@@ -11,7 +11,9 @@ import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { causePhrase, commandOrReason } from '../../../sim/story/causeText';
 import { isrRemovals } from '../../../sim/story/partitionStory';
 import { zooKeeperFailureOf } from '../../../sim/story/zooKeeperFailure';
-import { nodeProblem, type Obstacle, obstacleOf } from '../command/obstacles';
+import { nodeProblem } from '../obstacles/nodeObstacles';
+import type { Obstacle, ObstacleTable } from '../obstacles/obstacle';
+import { fetchObstacle } from '../obstacles/replicaObstacles';
 import { NotFoundError } from './notFoundError';
 
 /**
@@ -43,7 +45,7 @@ export function whyOutOfSync(view: StoredCluster, partition: Partition, ids: rea
     const problem = nodeProblem(view, id);
     if (problem !== undefined) return problem;
     const removal = lastIsrRemoval(view, partition, id);
-    const obstacle = obstacleOf(view, partition, id);
+    const obstacle = fetchObstacle(view, partition, id);
     if (obstacle && !(removal && hasCaused(obstacle, removal, view.node(id)!))) return obstacle.text;
     const reason: Phrase = removal
       ? ['broker {0} left the ISR {1}', id, afterCause(removal.cause)]
@@ -53,9 +55,37 @@ export function whyOutOfSync(view: StoredCluster, partition: Partition, ids: rea
   });
 }
 
+/** The kinds for which a check tells when the replica left the ISR, if they have put it out. It names the others. */
+const tellsHistory: ObstacleTable<boolean> = {
+  'missing-broker': false,
+  'never-started': false,
+  'not-running': false,
+  frozen: false,
+  'full-disk': false,
+  'failed-dir': true,
+  joining: false,
+  'blocked-heartbeats': false,
+  'missed-decisions': false,
+  'zookeeper-down': false,
+  'zookeeper-emptied': false,
+  'no-controller': false,
+  'no-leader': false,
+  cut: false,
+  delay: true,
+  'wrong-address': false,
+  unreachable: true,
+  'slow-follower': true,
+  'catching-up': false,
+  throttle: true,
+};
+
 /** Whether the removal from the ISR came from this very obstacle. Otherwise its cause has been repaired since. */
-function hasCaused({ sinceMs }: Obstacle, { timeMs, cause }: HistoryEntry, { processSinceMs }: ClusterNode): boolean {
-  if (sinceMs === undefined || Math.max(sinceMs, processSinceMs) >= timeMs) return false;
+function hasCaused(
+  { kind, sinceMs }: Obstacle,
+  { timeMs, cause }: HistoryEntry,
+  { processSinceMs }: ClusterNode,
+): boolean {
+  if (!tellsHistory[kind] || sinceMs === undefined || Math.max(sinceMs, processSinceMs) >= timeMs) return false;
   return cause.kind !== 'due' || cause.rule !== 'session-expired';
 }
 

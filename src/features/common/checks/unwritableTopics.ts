@@ -7,7 +7,7 @@ import type { Partition, Topic } from '../../../sim/model/cluster';
 import { LogConfig } from '../../../sim/model/logConfig';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { Reachability } from '../../../sim/story/reachability';
-import { hangingFollowers } from '../command/obstacles';
+import { hangingFollowers } from '../obstacles/blockedWrites';
 import { writtenRecords } from './recordAspects';
 
 /** A topic that accepts only smaller batches is of no use to an application. */

@@ -8,7 +8,7 @@ import { isInternalTopic } from '../../../../sim/model/topicNames';
 import { inEnglish } from '../../../common/command/claimData';
 import type { CliContext } from '../../../common/command/context';
 import { userLanguage } from '../../../common/command/language';
-import { confirmsWrites } from '../../../common/command/obstacles';
+import { confirmsWrites } from '../../../common/obstacles/blockedWrites';
 import { coordinatorEffects, metadataOutage, nameList } from '../../../views/status/effects';
 import { layoutRisks } from '../../../views/status/layoutRisks';
 import { reassignmentOf } from '../../../views/status/reassignments';

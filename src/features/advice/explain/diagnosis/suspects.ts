@@ -1,4 +1,4 @@
-import { countPhrase, nodePhrase, type Phrase } from '../../../../base/text/phrase';
+import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { atOnce } from '../../../../base/waiting';
 import { updateContainer } from '../../../../sim/cluster/containers/storedProject';
 import { missingBytes } from '../../../../sim/log/partialCopy';
@@ -7,7 +7,6 @@ import { throttledFetchRate } from '../../../../sim/log/replicationThrottle';
 import { type ClusterNode, type Partition, targetReplicas } from '../../../../sim/model/cluster';
 import { containerOfNode, projectOf } from '../../../../sim/model/containers';
 import { type Fault, parseFault } from '../../../../sim/model/faults';
-import { throttledReplicasConfigs } from '../../../../sim/model/knowledge';
 import { endpointText, hostKind } from '../../../../sim/model/listeners';
 import { isBroker } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
@@ -15,10 +14,14 @@ import { startContainers, stopContainers } from '../../../../sim/operations/cont
 import { endFault } from '../../../../sim/operations/repairs';
 import { brokersPhrase } from '../../../../sim/story/basicEvents';
 import { Reachability } from '../../../../sim/story/reachability';
-import { zooKeeperFailureOf, zooKeeperProblem, zooKeeperReturn } from '../../../../sim/story/zooKeeperFailure';
+import { zooKeeperReturn } from '../../../../sim/story/zooKeeperFailure';
 import { clientPlace } from '../../../../storage/sessions/clientPlace';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
-import { nodeProblem, throttleText, unmeetableSizeLimit } from '../../../common/command/obstacles';
+import { unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
+import { addressObstacle, linkObstacle } from '../../../common/obstacles/linkObstacles';
+import { fullDiskOf, nodeProblem, slowFollower, zooKeeperObstacle } from '../../../common/obstacles/nodeObstacles';
+import type { Obstacle, ObstacleTable } from '../../../common/obstacles/obstacle';
+import { absenceOf, throttleObstacle, throttleRemoval } from '../../../common/obstacles/replicaObstacles';
 import { lostMajority } from '../../../views/status/effects';
 import { creationSettings, fittingSettings } from '../../../views/status/internalTopics';
 import { type ReplacedBroker, replacedBrokers } from '../../../views/status/replacedBrokers';
@@ -32,7 +35,7 @@ import {
   restartWith,
   stepsWithPlan,
 } from '../repairs/repairs';
-import { linkCondition, nodeCondition } from './conditions';
+import { causeText } from './causeWordings';
 import { isUnregistered, unknownReplicas, unknownReplicasText } from './goneBrokers';
 import type { Symptom } from './symptoms';
 import { trialCause } from './trials';
@@ -76,21 +79,15 @@ export function suspectsFor(view: StoredCluster, { kind, partition, topic, broke
   const isInvolved = ({ id }: ClusterNode) => ids?.includes(id) ?? (broker ?? id) === id;
   const nodes = view.nodes().filter((node) => (isBroker(node) && isInvolved(node)) || node.id === broker);
   const replaced = replacedBrokers(view).filter(({ old }) => isInvolved(old));
-  const isAbsent = (node: ClusterNode) =>
-    node.process !== 'running' || (partition && view.isOffline(partition, node.id));
   const isVoter = ({ id }: ClusterNode) => voters.some((voter) => voter.id === id);
   const absent = nodes.filter(
-    (node) => isAbsent(node) && !isVoter(node) && !replaced.some(({ old }) => old.id === node.id),
+    (node) => absenceOf(view, partition, node.id) && !isVoter(node) && !replaced.some(({ old }) => old.id === node.id),
   );
   return [
-    ...view.faults().flatMap((fault) => faultSuspect(view, parseFault(fault), absent)),
-    ...zooKeeperSuspect(view),
-    ...voters.map((node) => nodeSuspect(view, node, stepsThatStart([node]), lostMajority(view).length > 0)),
-    ...absent.map((node) => ({
-      ...nodeSuspect(view, node, brokerRepair(view, partition, [node.id])),
-      otherWordings:
-        node.process === 'running' || isUnregistered(view, node) ? undefined : [nodeProblem(view, node.id)!],
-    })),
+    ...view.faults().flatMap((fault) => suspectOf(view, faultObstacle(view, parseFault(fault), absent))),
+    ...suspectOf(view, zooKeeperObstacle(view)),
+    ...voters.flatMap((node) => voterSuspect(view, node)),
+    ...absent.flatMap((node) => brokerSuspect(view, node, partition)),
     ...nodes.filter(isBroker).flatMap((node) => addressSuspect(view, node)),
     ...replaced.map((each) => idSuspect(view, each)),
     ...(partition ? partitionSuspects(view, partition, kind) : []),
@@ -103,58 +100,98 @@ function involvedIds(view: StoredCluster, partition: Partition, kind: Symptom['k
   return kind === 'waiting-move' ? [partition.leader, ...targetReplicas(partition)] : partition.replicas;
 }
 
-/** @param absent the return of these brokers includes their disks */
-function faultSuspect(view: StoredCluster, fault: Fault, absent: readonly ClusterNode[]): readonly Suspect[] {
-  const name = (id: number) => nodePhrase(view.node(id)?.role ?? 'broker', id);
-  const suspect = (kind: Suspect['kind'], nodes: readonly number[], text: Phrase): readonly Suspect[] => {
-    return [
-      {
-        kind,
-        nodes,
-        text,
+/** The kind of cause for each obstacle. 'none' follows from another obstacle, or needs only time. */
+const suspectKinds: ObstacleTable<Suspect['kind'] | 'none'> = {
+  'missing-broker': 'missing-broker',
+  'never-started': 'not-running',
+  'not-running': 'not-running',
+  frozen: 'frozen',
+  'full-disk': 'full-disk',
+  'failed-dir': 'failed-dir',
+  joining: 'none',
+  'blocked-heartbeats': 'none',
+  'missed-decisions': 'none',
+  'zookeeper-down': 'zookeeper-down',
+  'zookeeper-emptied': 'zookeeper-emptied',
+  'no-controller': 'none',
+  'no-leader': 'none',
+  cut: 'cut',
+  delay: 'delay',
+  'wrong-address': 'wrong-address',
+  unreachable: 'none',
+  'slow-follower': 'slow-follower',
+  'catching-up': 'none',
+  throttle: 'throttle',
+};
+
+/** At most one suspect. @param partition the return of a node includes its disk with this partition */
+function suspectOf(view: StoredCluster, obstacle: Obstacle | undefined, partition?: Partition): readonly Suspect[] {
+  const kind = obstacle ? suspectKinds[obstacle.kind] : 'none';
+  if (!obstacle || kind === 'none') return [];
+  return [
+    { kind, nodes: obstacle.nodes, text: causeText(view, obstacle), ...stepsThatRemove(view, obstacle, partition) },
+  ];
+}
+
+function stepsThatRemove(
+  view: StoredCluster,
+  { kind, nodes, removal }: Obstacle,
+  partition: Partition | undefined,
+): Pick<Suspect, 'commands' | 'removal'> {
+  if (!removal) return {};
+  switch (removal.by) {
+    case 'ending-fault':
+      return {
         commands: [commandStep(['kafka-lab', 'fault', 'clear', String(nodes[0])])],
-        removal: [faultEnding(fault)],
-      },
-    ];
-  };
-  if (fault.kind === 'cut' || fault.kind === 'delay') {
-    const { kind, node, other } = fault;
-    return suspect(kind, typeof other === 'number' ? [node, other] : [node], linkCondition(view, fault));
+        removal: [faultEnding(removal.fault)],
+      };
+    case 'zookeeper-return': {
+      const commands = zooKeeperReturn(view).map(commandStep);
+      return kind === 'zookeeper-emptied' ? { removal: [faultEnding({ kind }), ...commands] } : { commands };
+    }
+    case 'node-return': {
+      const { node } = removal;
+      const isVoter = downVoters(view).some(({ id }) => id === node.id);
+      const commands = isVoter ? stepsThatStart([node]) : brokerRepair(view, partition, [node.id]);
+      // `broker start` uses the node's last working settings, so the compose file would fail again.
+      const needsEdit = containerOfNode(view, node.id)?.exit?.setting !== undefined;
+      return needsEdit ? { removal: commands } : { commands };
+    }
+    case 'deleting-settings':
+      return { commands: [commandStep(alterTopic(view, removal.partition, '--delete-config', removal.names.join()))] };
   }
-  if (fault.kind !== 'slow-follower' && (fault.kind !== 'full-disk' || absent.some(({ id }) => id === fault.broker)))
-    return [];
-  const text: Phrase =
-    fault.kind === 'full-disk'
-      ? ['{0} has a full disk', name(fault.broker)]
-      : ['the fault slow-follower keeps broker {0} from fetching', fault.broker];
-  return suspect(fault.kind, [fault.broker], text);
 }
 
 function faultEnding(fault: Fault): RepairStep {
   return { kind: 'change', apply: (copy) => copy.change(trialCause, (turn) => endFault(turn, fault)) };
 }
 
-function zooKeeperSuspect(view: StoredCluster): readonly Suspect[] {
-  const failure = zooKeeperFailureOf(view);
-  if (!failure) return [];
-  const [text, commands] = [zooKeeperProblem(failure), zooKeeperReturn(view).map(commandStep)];
-  if (!failure.isEmptied) return [{ kind: 'zookeeper-down', nodes: [], text, commands }];
-  const kind = 'zookeeper-emptied';
-  return [{ kind, nodes: [], text, removal: [faultEnding({ kind }), ...commands] }];
+/** @param absent the return of these brokers includes their disks */
+function faultObstacle(view: StoredCluster, fault: Fault, absent: readonly ClusterNode[]): Obstacle | undefined {
+  if (fault.kind === 'cut' || fault.kind === 'delay') return linkObstacle(view, fault);
+  if (fault.kind === 'slow-follower') return slowFollower(view, fault.broker);
+  if (fault.kind !== 'full-disk' || absent.some(({ id }) => id === fault.broker)) return undefined;
+  return { ...fullDiskOf(view, fault.broker), removal: { by: 'ending-fault', fault } };
 }
 
-function nodeSuspect(
-  view: StoredCluster,
-  node: ClusterNode,
-  commands: readonly CommandStep[],
-  isVoter = false,
-): Suspect {
-  const { kind, text: state } = nodeCondition(view, node);
-  const fact: Phrase = isUnregistered(view, node) ? ['{0}, and it is not registered', state] : state;
-  const text: Phrase = isVoter ? ['{0}, so the quorum has no majority', fact] : fact;
-  // `broker start` uses the node's last working settings, so the compose file would fail again.
-  const needsEdit = containerOfNode(view, node.id)?.exit?.setting !== undefined;
-  return { kind, nodes: [node.id], text, ...(needsEdit ? { removal: commands } : { commands }) };
+function nodeSuspect(view: StoredCluster, node: ClusterNode, partition?: Partition): readonly Suspect[] {
+  return suspectOf(view, absenceOf(view, partition, node.id), partition).map((suspect) =>
+    isUnregistered(view, node) ? { ...suspect, text: ['{0}, and it is not registered', suspect.text] } : suspect,
+  );
+}
+
+function voterSuspect(view: StoredCluster, node: ClusterNode): readonly Suspect[] {
+  return nodeSuspect(view, node).map((suspect) =>
+    lostMajority(view).length > 0
+      ? { ...suspect, text: ['{0}, so the quorum has no majority', suspect.text] }
+      : suspect,
+  );
+}
+
+function brokerSuspect(view: StoredCluster, node: ClusterNode, partition: Partition | undefined): readonly Suspect[] {
+  const otherWordings =
+    node.process === 'running' || isUnregistered(view, node) ? undefined : [nodeProblem(view, node.id)!];
+  return nodeSuspect(view, node, partition).map((suspect) => ({ ...suspect, otherWordings }));
 }
 
 /** The trial lets the broker advertise the address at which the clients or the other brokers do reach it. */
@@ -180,7 +217,7 @@ function addressSuspect(view: StoredCluster, broker: ClusterNode): readonly Susp
   const removal = restartWith([broker.id], { ...(listeners && { listeners }), 'advertised.listeners': value }).map(
     commandStep,
   );
-  const fact: Phrase = ['broker {0} has a wrong address: {1}', broker.id, reachability.wrongAddress(origin, broker)!];
+  const fact = causeText(view, addressObstacle(reachability, origin, broker)!);
   const sharesListener = broker.container !== undefined && advertised.length === 1 && brokers.length > 1;
   const text: Phrase = sharesListener
     ? ['{0}. Containers and clients outside them usually need separate listeners', fact]
@@ -242,20 +279,13 @@ function throttleSuspect(view: StoredCluster, partition: Partition): readonly Su
       view.node(id) && throttledFetchRate(view, partition, id) !== undefined && missingBytes(view, partition, id) > 0,
   );
   if (ids.length === 0) return [];
-  const fetching = ids.filter((id) => throttleText(view, partition, id));
-  const [first] = fetching.map((id) => throttleText(view, partition, id));
+  const fetching = ids.filter((id) => throttleObstacle(view, partition, id));
+  const [first] = fetching.map((id) => causeText(view, throttleObstacle(view, partition, id)!));
   const present: Phrase | undefined =
     first && fetching.length > 1 ? ['{0}. A throttle also limits {1}', first, brokersPhrase(fetching.slice(1))] : first;
-  const lists = throttledReplicasConfigs.filter((name) => view.configs('topic', partition.topic).has(name));
-  return [
-    {
-      kind: 'throttle',
-      nodes: [],
-      text: present ?? ['a throttle will limit how fast {0} can catch up', brokersPhrase(ids)],
-      needsProof: !present,
-      commands: [commandStep(alterTopic(view, partition, '--delete-config', lists.join()))],
-    },
-  ];
+  const text: Phrase = present ?? ['a throttle will limit how fast {0} can catch up', brokersPhrase(ids)];
+  const throttle: Obstacle = { kind: 'throttle', nodes: [], text, removal: throttleRemoval(view, partition) };
+  return suspectOf(view, throttle).map((suspect) => ({ ...suspect, needsProof: !present }));
 }
 
 function missingBrokerSuspect(view: StoredCluster, partition: Partition): readonly Suspect[] {

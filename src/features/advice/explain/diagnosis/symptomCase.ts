@@ -3,7 +3,7 @@ import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replicatio
 import type { Partition } from '../../../../sim/model/cluster';
 import { knowledgeOf } from '../../../../sim/model/knowledge';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
-import { hangingFollowers } from '../../../common/command/obstacles';
+import { hangingFollowers } from '../../../common/obstacles/blockedWrites';
 import { type Repair, repairsBesidesRestoring } from '../repairs/repairs';
 import { planSolutions, type SolutionPlan } from '../repairs/solutions';
 import { type Suspect, suspectsFor } from './suspects';

@@ -13,11 +13,11 @@ import { offsetsTopic } from '../../../../sim/model/topicNames';
 import { existingPartition } from '../../../../sim/operations/operation';
 import { whyOutOfSync } from '../../../common/checks/reasons';
 import type { CliContext } from '../../../common/command/context';
-import { presentObstacle } from '../../../common/command/obstacles';
 import { coordinatorEffects, type Effect, metadataOutage, moveObstacles } from '../../../views/status/effects';
 import { type ImpossibleTopic, impossibleTopics } from '../../../views/status/internalTopics';
 import { type LayoutRisk, layoutRisks } from '../../../views/status/layoutRisks';
 import { type Reassignment, reassignmentOf } from '../../../views/status/reassignments';
+import { presentReason } from '../../../views/status/replicaReasons';
 import { type StaleLeader, staleLeaders } from '../../../views/status/staleLeaders';
 import { linkWarnings, unreachableLeader } from '../cluster/broker';
 import { type Causes, causesOf, copiedOutsideIsr } from '../diagnosis/causes';
@@ -204,7 +204,7 @@ function inspectPartition(
   const candidates = leaderCandidates(partition);
   const copy = knowledgeOf(view);
   const outOfSyncReasons = (id: number): readonly Phrase[] => {
-    const obstacle = view.node(id)?.process === 'running' && presentObstacle(view, partition, id);
+    const obstacle = view.node(id)?.process === 'running' && presentReason(view, partition, id);
     const reason = obstacle || copiedOutsideIsr(view, partition, id, causes);
     return reason ? [reason] : whyOutOfSync(view, partition, [id]);
   };
@@ -224,7 +224,7 @@ function inspectPartition(
           reassignment.notInSync.length === 0
             ? moveObstacles(view, partition)
             : reassignment.notInSync.flatMap((id) =>
-                isThrottled(view, id) && !presentObstacle(view, partition, id)
+                isThrottled(view, id) && !presentReason(view, partition, id)
                   ? [['a throttle limits how fast broker {0} copies the log', id] as const]
                   : outOfSyncReasons(id),
               ),

@@ -11,8 +11,8 @@ import { cutSinceMs, type LinkEnd } from '../../../../sim/model/links';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../../sim/model/turn';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
-import { asKnownToLeader, hangingFollowers, unmeetableSizeLimit } from '../../../common/command/obstacles';
 import { smallestBatch } from '../../../common/command/smallestBatch';
+import { asKnownToLeader, hangingFollowers, unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
 import { trialCause, type Words } from '../diagnosis/trials';
 import { diskRepair } from '../repairs/repairs';
 

@@ -1,4 +1,4 @@
-import { nodePhrase, type Phrase } from '../../../../../base/text/phrase';
+import type { Phrase } from '../../../../../base/text/phrase';
 import { voters } from '../../../../../sim/cluster/kraft/quorum';
 import type { Partition } from '../../../../../sim/model/cluster';
 import { roundTripMs } from '../../../../../sim/model/linkedNodes';
@@ -6,11 +6,18 @@ import { isCutBy, type LinkEnd } from '../../../../../sim/model/links';
 import { isBroker, servingBrokerIds } from '../../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
 import { Reachability } from '../../../../../sim/story/reachability';
-import { zooKeeperFailureOf, zooKeeperProblem } from '../../../../../sim/story/zooKeeperFailure';
 import { clientPlace } from '../../../../../storage/sessions/clientPlace';
-import { hasNeverStarted, nodeProblem, obstacleOf } from '../../../../common/command/obstacles';
-import { linkCondition, nodeCondition } from '../../diagnosis/conditions';
-import { failedStarts } from '../../diagnosis/failedStarts';
+import { addressObstacle, linkObstacle } from '../../../../common/obstacles/linkObstacles';
+import {
+  nodeName,
+  nodeObstacle,
+  processObstacle,
+  slowFollower,
+  zooKeeperObstacle,
+} from '../../../../common/obstacles/nodeObstacles';
+import { type Obstacle, type ObstacleTable, type Wording, worded } from '../../../../common/obstacles/obstacle';
+import { absenceOf, fetchObstacle } from '../../../../common/obstacles/replicaObstacles';
+import { causeText, failedStartCause } from '../../diagnosis/causeWordings';
 
 // Each function follows one way of a request, and returns the faults on that way. So a fault elsewhere is never named.
 
@@ -20,39 +27,58 @@ export type Blockers = readonly Phrase[];
 /** The first list that is not empty. */
 export const firstOf = (...lists: readonly Blockers[]): Blockers => lists.find(({ length }) => length > 0) ?? [];
 
-const listOf = (text: Phrase | undefined): Blockers => (text === undefined ? [] : [text]);
+const wordings: ObstacleTable<Wording> = {
+  'missing-broker': 'as-is',
+  'never-started': causeText,
+  'not-running': (view, obstacle) => failedStartCause(view, obstacle) ?? endOfProcess(view, obstacle),
+  frozen: (view, { nodes: [id] }) => ['{0} is frozen', nodeName(view, id!)],
+  'full-disk': causeText,
+  'failed-dir': 'as-is',
+  joining: 'as-is',
+  'blocked-heartbeats': 'as-is',
+  'missed-decisions': 'as-is',
+  'zookeeper-down': 'as-is',
+  'zookeeper-emptied': 'as-is',
+  'no-controller': 'as-is',
+  'no-leader': 'as-is',
+  cut: 'as-is',
+  delay: 'as-is',
+  'wrong-address': 'as-is',
+  unreachable: 'as-is',
+  'slow-follower': 'as-is',
+  'catching-up': 'as-is',
+  throttle: 'as-is',
+};
 
-const states = { stopped: '{0} was stopped', killed: '{0} was killed', paused: '{0} is frozen' } as const;
-
-function ofProcess(view: StoredCluster, id: number): Blockers {
-  const node = view.node(id);
-  if (!node) return [['there is no broker {0}', id]];
-  if (node.process === 'running') return [];
-  const { kind, text } = nodeCondition(view, node);
-  if (kind === 'full-disk' || hasNeverStarted(view, node) || failedStarts(view).some(({ nodeId }) => nodeId === id))
-    return [text];
-  // `explain` adds the command that has ended the process. That is too long here, and may name other nodes.
-  const name = nodePhrase(node.role, id);
-  const { hasLostPower, hasExitedWithError } = view.lastProcessRecord(id) ?? {};
-  if (hasLostPower) return [['{0} is down after a power failure', name]];
-  if (hasExitedWithError) return [['{0} has exited with an error', name]];
-  return [[states[node.process], name]];
+/** `explain` adds the command that has ended the process. That is too long here, and may name other nodes. */
+function endOfProcess(view: StoredCluster, { nodes: [id] }: Obstacle): Phrase {
+  const name = nodeName(view, id!);
+  const { hasLostPower, hasExitedWithError } = view.lastProcessRecord(id!) ?? {};
+  if (hasLostPower) return ['{0} is down after a power failure', name];
+  if (hasExitedWithError) return ['{0} has exited with an error', name];
+  return [view.node(id!)?.process === 'killed' ? '{0} was killed' : '{0} was stopped', name];
 }
+
+const named = (view: StoredCluster, obstacle: Obstacle | undefined): Blockers =>
+  obstacle ? [worded(wordings, view, obstacle)] : [];
+
+const ofProcess = (view: StoredCluster, id: number): Blockers => named(view, processObstacle(view, id));
 
 function cutsBetween(view: StoredCluster, from: LinkEnd | undefined, to: LinkEnd | undefined): Blockers {
   const cuts = from && to ? view.cuts().filter((cut) => isCutBy(cut, from, to)) : [];
-  return cuts.map((cut) => linkCondition(view, cut));
+  return cuts.flatMap((cut) => named(view, linkObstacle(view, cut)));
 }
 
 function wrongAddress(view: StoredCluster, from: number | 'clients', id: number): Blockers {
   const [origin, broker] = [from === 'clients' ? clientPlace() : view.node(from), view.node(id)];
-  const reason = origin && broker && isBroker(broker) ? new Reachability(view).wrongAddress(origin, broker) : undefined;
-  return listOf(reason && ['broker {0} has a wrong address: {1}', id, reason]);
+  return origin && broker && isBroker(broker)
+    ? named(view, addressObstacle(new Reachability(view), origin, broker))
+    : [];
 }
 
 export function slowLinks(view: StoredCluster, from: number | 'clients', to: number): Blockers {
   const delays = view.delays().filter((delay) => roundTripMs({ delays: () => [delay] }, from, to) > 0);
-  return delays.map((delay) => linkCondition(view, delay));
+  return delays.flatMap((delay) => named(view, linkObstacle(view, delay)));
 }
 
 /** Why a node does not answer a client that has its right address. */
@@ -67,8 +93,8 @@ export function ofBroker(view: StoredCluster, id: number): Blockers {
 
 /** Why no controller can decide anything. */
 export function ofController(view: StoredCluster): Blockers {
-  const failure = zooKeeperFailureOf(view);
-  if (failure) return [zooKeeperProblem(failure)];
+  const zooKeeper = zooKeeperObstacle(view);
+  if (zooKeeper) return named(view, zooKeeper);
   if (view.controller.isAvailable(view)) return [];
   if (view.controller.quorum.brokersUseKraft) {
     const running = voters(view).filter(({ process }) => process === 'running');
@@ -95,24 +121,26 @@ export function cutsToController(view: StoredCluster, id: number): Blockers {
 /** Why the cluster cannot count on a broker. */
 export function ofMembership(view: StoredCluster, id: number): Blockers {
   if (servingBrokerIds(view).has(id)) return [];
-  return firstOf(ofProcess(view, id), cutsToController(view, id), ofController(view), listOf(nodeProblem(view, id)));
+  return firstOf(
+    ofProcess(view, id),
+    cutsToController(view, id),
+    ofController(view),
+    named(view, nodeObstacle(view, id)),
+  );
 }
 
 /** Why a replica's process or disk does not work. */
 export function ofReplica(view: StoredCluster, partition: Partition, id: number): Blockers {
-  const node = view.node(id);
-  return node?.process === 'running' && view.isOffline(partition, id)
-    ? [nodeCondition(view, node).text]
-    : ofProcess(view, id);
+  return named(view, absenceOf(view, partition, id));
 }
 
 /** Why a follower does not keep up, or does not join the ISR. */
 export function ofFollower(view: StoredCluster, partition: Partition, id: number): Blockers {
   const { leader } = partition;
-  const obstacle = view.node(id) ? listOf(obstacleOf(view, partition, id)?.text) : [];
+  const obstacle = view.node(id) ? named(view, fetchObstacle(view, partition, id)) : [];
   return firstOf(
     ofReplica(view, partition, id),
-    view.faultSinceMs('slow-follower', String(id)) === undefined ? [] : obstacle,
+    slowFollower(view, id) ? obstacle : [],
     cutsBetween(view, view.node(id), view.node(leader)),
     wrongAddress(view, id, leader),
     slowLinks(view, id, leader),

@@ -7,7 +7,7 @@ import { zooKeeperFailureOf } from '../../../../../sim/story/zooKeeperFailure';
 import { currentActivity } from '../../../../common/activity/current';
 import { partitionAtRisk } from '../../../../common/command/lossRisk';
 import type { ToolRun } from '../../../../common/command/toolWatcher';
-import { nodeCondition } from '../../diagnosis/conditions';
+import { processObstacle } from '../../../../common/obstacles/nodeObstacles';
 import { commandsOf, stepsThatStart } from '../../repairs/repairSteps';
 import { typedServers } from '../addressFacts';
 import { ofConnection } from './blockers';
@@ -30,7 +30,7 @@ export function bootstrapReason(view: StoredCluster, run: ToolRun): Reason | und
   // A lab stops nodes on purpose.
   const needsOnlyStart =
     !currentActivity().canReset &&
-    ['not-running', 'frozen'].includes(nodeCondition(view, first).kind) &&
+    ['never-started', 'not-running', 'frozen'].includes(processObstacle(view, first.id)?.kind ?? '') &&
     !isZooKeeperStopped(view) &&
     !zooKeeperFailureOf(view);
   const subject = brokerSubject(view, [first.id]);

@@ -3,7 +3,7 @@ import { english, type Phrase } from '../../../../../base/text/phrase';
 import { effectiveMinIsr, hasActiveLeader, isStepwise } from '../../../../../sim/log/replication';
 import { noLeader, type Partition } from '../../../../../sim/model/cluster';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
-import { hangingFollowers } from '../../../../common/command/obstacles';
+import { hangingFollowers } from '../../../../common/obstacles/blockedWrites';
 import { causesOf } from '../../diagnosis/causes';
 import { leaderCandidates } from '../../partition/nextLeader';
 import {

@@ -1,0 +1,48 @@
+import type { Phrase } from '../../../../base/text/phrase';
+import { isByCommand } from '../../../../sim/model/causes';
+import { isPartOfCopying } from '../../../../sim/model/knowledge';
+import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { commandOrReason } from '../../../../sim/story/causeText';
+import { nodeName } from '../../../common/obstacles/nodeObstacles';
+import { type Obstacle, type ObstacleTable, type Wording, worded } from '../../../common/obstacles/obstacle';
+import { failedStarts } from './failedStarts';
+
+const wordings: ObstacleTable<Wording> = {
+  'missing-broker': 'as-is',
+  'never-started': (view, obstacle) => failedStartCause(view, obstacle) ?? obstacle.text,
+  'not-running': (view, obstacle) => failedStartCause(view, obstacle) ?? stateWithCommand(view, obstacle),
+  frozen: stateWithCommand,
+  'full-disk': (view, { nodes: [id] }) => ['{0} has a full disk', nodeName(view, id!)],
+  'failed-dir': 'as-is',
+  joining: 'as-is',
+  'blocked-heartbeats': 'as-is',
+  'missed-decisions': 'as-is',
+  'zookeeper-down': 'as-is',
+  'zookeeper-emptied': 'as-is',
+  'no-controller': 'as-is',
+  'no-leader': 'as-is',
+  cut: 'as-is',
+  delay: 'as-is',
+  'wrong-address': 'as-is',
+  unreachable: 'as-is',
+  'slow-follower': 'as-is',
+  'catching-up': 'as-is',
+  throttle: 'as-is',
+};
+
+/** How `explain` names an obstacle as a cause. The sentence offers no command, because a repair needs a trial. */
+export function causeText(view: StoredCluster, obstacle: Obstacle): Phrase {
+  return worded(wordings, view, obstacle);
+}
+
+export function failedStartCause(view: StoredCluster, { nodes: [id] }: Obstacle): Phrase | undefined {
+  if (!failedStarts(view).some(({ nodeId }) => nodeId === id)) return undefined;
+  return ['{0} is not running, and its start has failed (kafka-lab log {1})', nodeName(view, id!), id!];
+}
+
+function stateWithCommand(view: StoredCluster, { kind, nodes: [id] }: Obstacle): Phrase {
+  const state: Phrase = [kind === 'frozen' ? '{0} is frozen' : '{0} is not running', nodeName(view, id!)];
+  const cause = view.events.lastOfNode(id!)?.cause;
+  const isTyped = cause && isByCommand(cause) && !isPartOfCopying(cause);
+  return isTyped ? ['{0} ({1})', state, commandOrReason(cause)] : state;
+}

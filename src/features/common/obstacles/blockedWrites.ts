@@ -1,0 +1,37 @@
+import { hasOldEffect } from '../../../base/oldEffects';
+import { maxMessageBytes } from '../../../sim/log/append';
+import { effectiveMinIsr, hasActiveLeader, isFetchingFrom } from '../../../sim/log/replication';
+import type { Partition } from '../../../sim/model/cluster';
+import { allowedLagMs } from '../../../sim/model/effectiveConfig';
+import { roundTripMs } from '../../../sim/model/linkedNodes';
+import type { ClusterView } from '../../../sim/model/turn';
+
+/** Whether a write with acks=all is confirmed without a change of the ISR. */
+export function confirmsWrites(view: ClusterView, partition: Partition): boolean {
+  const isLargeEnough = partition.isr.length >= effectiveMinIsr(view, partition);
+  return hasActiveLeader(view, partition) && isLargeEnough && hangingFollowers(view, partition).length === 0;
+}
+
+/** The header of a batch, and a record without a key and a value. */
+const smallestBatchBytes = 68;
+
+/** The leader's limit for a batch, if no batch is that small. */
+export function unmeetableSizeLimit(view: ClusterView, partition: Partition): number | undefined {
+  const limit = maxMessageBytes(view, partition);
+  return limit < smallestBatchBytes ? limit : undefined;
+}
+
+/** A leader that is cut off from the controller still waits for a follower that the controller has removed. */
+export function asKnownToLeader(view: ClusterView, partition: Partition): Partition {
+  const known = view.partitionKnownTo(partition.leader, partition);
+  const isOlder = known !== partition && known?.leaderEpoch === partition.leaderEpoch;
+  return isOlder && !hasOldEffect(view, 'checksUseControllersIsr') ? known : partition;
+}
+
+/** The followers in the leader's ISR that do not fetch, or whose link is too slow for them to stay there. */
+export function hangingFollowers(view: ClusterView, partition: Partition): readonly number[] {
+  const { leader, isr } = asKnownToLeader(view, partition);
+  const isTooSlow = (id: number) =>
+    view.delays().length > 0 && roundTripMs(view, id, leader) > allowedLagMs(view, leader);
+  return isr.filter((id) => id !== leader && (!isFetchingFrom(view, partition, id) || isTooSlow(id)));
+}
