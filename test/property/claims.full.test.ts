@@ -4,7 +4,7 @@ import { seed } from '../seed';
 import { judgeWalk } from './claims/judge';
 import { servers } from './claims/layouts';
 import { Verdicts } from './claims/verdicts';
-import { uncleanElection, type Walk, walkOf } from './claims/walks';
+import { fixedWalk, uncleanElection, type Walk, walkOf, walkWithoutThirdVoter } from './claims/walks';
 
 /** A long run is sure to meet every kind of claim in so many walks. */
 const longCount = 400;
@@ -20,6 +20,32 @@ const numbers =
     ? Array.from({ length: count }, (_, index) => seed + index)
     : [7, 8, 9, 10, 11, 12, 13, 15, 16, 18, 3760, 100138576];
 
+const lateStart = (time: string) => `replication catch-up ${time}, broker stop 2, produce t a1, broker start 2`;
+const throttleOf = (rate: number) =>
+  `kafka-configs ${servers} --alter --broker 1 --add-config leader.replication.throttled.rate=${rate}`;
+const throttled = '1:2:3 --config leader.replication.throttled.replicas=*';
+
+/** They have long catch-ups, and the obstacles that the short run would miss. */
+const fixedWalks = [
+  fixedWalk('--profile 4.3-kraft', '2:1:3', lateStart('15m')),
+  fixedWalk('--profile 3.9-zk', '2:1 --config min.insync.replicas=2', lateStart('1h')),
+  fixedWalk('--profile 4.3-kraft', '1:2:3 --config min.insync.replicas=2', lateStart('45s')),
+  fixedWalk('--profile 4.3-kraft', throttled, `${throttleOf(10_000_000)}, ${lateStart('45s')}`),
+  fixedWalk('--profile 4.3-kraft', throttled, `${throttleOf(1)}, ${lateStart('0s')}`),
+  fixedWalk('--profile 2.8-zk', '1:2:9', 'produce t a1'),
+  fixedWalk(
+    '--profile 4.3-kraft',
+    '1:2:3',
+    'broker stop 3, broker start 3 --broker-config advertised.listeners=PLAINTEXT://nowhere:9092',
+  ),
+  fixedWalk(
+    '--profile 3.9-zk --broker-config log.dirs=/disk1/kafka-{id},/disk2/kafka-{id}',
+    '1:2:3',
+    'fault lose-disk 2 --dir /disk1/kafka-2, fault delay 3 1 200ms, produce t a1, clock advance 1m',
+  ),
+  walkWithoutThirdVoter(),
+];
+
 /** The lines of a walk with its false claims. Empty if all claims are true. */
 async function findingsOf(walk: Walk, verdicts: Verdicts): Promise<readonly string[]> {
   await judgeWalk(walk, verdicts).catch((error) => verdicts.falseClaims.push(`error: ${error.stack}`));
@@ -29,16 +55,28 @@ async function findingsOf(walk: Walk, verdicts: Verdicts): Promise<readonly stri
 }
 
 test('what explain, status, assert and the ledger say is true in random clusters', {
-  timeout: 180_000 + count * 20_000,
+  timeout: 400_000 + count * 20_000,
 }, async () => {
   const verdicts = new Verdicts();
   const findings: string[] = [];
-  for (const number of numbers) findings.push(...(await findingsOf(walkOf(number), verdicts)));
+  const walks = [...numbers.map(walkOf), ...(count === 0 || count >= longCount ? fixedWalks : [])];
+  for (const walk of walks) findings.push(...(await findingsOf(walk, verdicts)));
   printFigure(`${count} walks from number ${seed} tested ${JSON.stringify(Object.fromEntries(verdicts.tested))}`);
   printFigure(`claims that no trial could decide: ${JSON.stringify(Object.fromEntries(verdicts.skipped))}`);
-  expect(findings.join('\n')).toBe('');
-  if (count === 0) expect(verdicts.untested(['common'])).toEqual([]);
-  if (count >= longCount) expect(verdicts.untested(['common', 'rare'])).toEqual([]);
+  expect.soft(findings.join('\n')).toBe('');
+  if (count > 0 && count < longCount) return;
+  expect.soft(verdicts.untested(count === 0 ? ['common'] : ['common', 'rare'])).toEqual([]);
+  expect.soft(verdicts.unjudgedFields()).toEqual([]);
+  expect.soft(verdicts.undrawnObstacles()).toEqual([]);
+});
+
+test('a run finds a field that no judge reads, and an obstacle that no walk draws', () => {
+  const verdicts = new Verdicts();
+  expect(verdicts.watch('explain', { judged: 1, forecast: 2 }).judged).toBe(1);
+  expect(verdicts.unjudgedFields()).toEqual(['explain: forecast']);
+  verdicts.drawn.add('cut');
+  expect(verdicts.undrawnObstacles()).toContain('catching-up');
+  expect(verdicts.undrawnObstacles()).not.toContain('cut');
 });
 
 test('a loss does not name an election that has only waited for a controller', async () => {
@@ -79,11 +117,5 @@ test.each([
   ['the only broker is dead', '--profile 2.8-zk --brokers 1', '1', 'broker kill 1'],
   ['the follower is cut off from the controller', '--profile 3.9-zk', '2:3', 'fault cut 1 3, clock advance 2m'],
 ])('the warnings and forecasts are true if %s', async (_, options, replicas, steps) => {
-  const lines = [
-    `kafka-lab init --seed 7 ${options} --broker-config offsets.topic.num.partitions=1`,
-    `kafka-topics ${servers} --create --topic t --replica-assignment ${replicas}`,
-    `kafka-console-consumer ${servers} --topic t --group g --timeout-ms 5000`,
-    ...steps.split(', ').map((step) => `kafka-lab ${step}`),
-  ];
-  expect(await findingsOf({ number: 4, lines, judged: { topic: 't', partition: 0 } }, new Verdicts())).toEqual([]);
+  expect(await findingsOf(fixedWalk(options, replicas, steps), new Verdicts())).toEqual([]);
 });

@@ -32,12 +32,13 @@ export async function judgeCauses({ cluster, answer, status, expect }: Partition
 
 export async function judgeSymptomEnds({ cluster, answer, expect }: PartitionHearing): Promise<void> {
   for (const diagnosis of answer.diagnoses) {
-    const { kind, endsAtMs } = diagnosis;
+    const { kind, endsAtMs, lookedUntilMs } = diagnosis;
     // judgeWriteRecovery tests the end of failing writes.
     if (endsAtMs === undefined || kind === 'no-writes') continue;
     await cluster.withCopy(async (copy) => {
-      if (endsAtMs === null) copy.wait();
-      else copy.waitUntil(endsAtMs);
+      const untilMs = endsAtMs ?? lookedUntilMs;
+      if (untilMs === undefined) copy.wait();
+      else copy.waitUntil(untilMs);
       expect('a symptom ends or lasts as predicted', (await isWell[kind]!(copy)) === (endsAtMs !== null), diagnosis);
     });
   }

@@ -1,18 +1,38 @@
 // Warnings and forecasts of plain `explain`, of `explain --line` and of `rehearse`. Warnings are read from the text,
 // because that is what the user believes.
+import { parsePartitionName } from '../../../src/base/protocol/topicPartition';
+import type { DisplacedLeaders } from '../../../src/features/advice/explain/cluster/displacedLeaders';
 import type { Diagnosis } from '../../../src/features/advice/explain/diagnosis/diagnosis';
 import { type Hearing, type PartitionHearing, runRepair } from './hearing';
 import { servers } from './layouts';
-import type { Probe } from './probe';
+import { type Probe, sorted } from './probe';
 
 const lostCount = (cluster: Probe) =>
   cluster.read((view) => [...view.ledger.lostCounts(() => true).values()].reduce((sum, count) => sum + count, 0));
 
 export async function judgeClusterPage(hearing: PartitionHearing): Promise<void> {
-  const diagnoses: readonly Diagnosis[] = (await hearing.cluster.json('explain')).diagnoses;
+  const page = hearing.watch('explain', await hearing.cluster.json('explain'));
+  const diagnoses: readonly Diagnosis[] = page.diagnoses;
+  if (page.displacedLeaders) await judgeDisplacedLeaders(hearing, page.displacedLeaders);
   await judgeLossWarnings(hearing, diagnoses);
   for (const diagnosis of diagnoses) await judgeOwnEnd(hearing, diagnosis);
   await judgeSameRepairs(hearing, diagnoses);
+}
+
+async function judgeDisplacedLeaders({ cluster, expect }: Hearing, claim: DisplacedLeaders): Promise<void> {
+  const { partitions, endsAtMs, lookedUntilMs, lasting = [] } = claim;
+  if (endsAtMs === undefined) return;
+  await cluster.withCopy(async (copy) => {
+    const untilMs = endsAtMs ?? lookedUntilMs;
+    if (untilMs === undefined) copy.wait();
+    else copy.waitUntil(untilMs);
+    const displaced = partitions.filter((name) => {
+      const { topic, partition } = parsePartitionName(name)!;
+      const probe = copy.at(topic, partition);
+      return probe.exists && probe.state().leader !== probe.state().replicas[0];
+    });
+    expect('preferred leaders return as predicted', sorted(displaced) === sorted(lasting), { claim, displaced });
+  });
 }
 
 /** Other repairs, such as a lower minimum ISR, only make a loss more likely, which no trial shows. */
@@ -70,7 +90,7 @@ async function judgeSameRepairs({ cluster, answer, expect }: PartitionHearing, o
 }
 
 /** Rehearses the death of the judged partition's leader, and then lets it happen. */
-export async function judgeRehearsal({ cluster, status, expect, skip }: Hearing): Promise<void> {
+export async function judgeRehearsal({ cluster, status, expect, skip, watch }: Hearing): Promise<void> {
   const { leader, answers, topic, partition } = cluster.state();
   if (!answers) return;
   const { out, exitCode } = await cluster.run(`kafka-lab rehearse lose ${leader} --format json`);
@@ -91,7 +111,7 @@ export async function judgeRehearsal({ cluster, status, expect, skip }: Hearing)
       expect('writes already fail or wait', !worksAtOnce, copy.name);
     });
   }
-  const { partitions, verdict } = JSON.parse(out).data;
+  const { partitions, verdict } = watch('rehearse lose', JSON.parse(out).data);
   const outage = partitions.find((each) => each.topic === topic && each.partition === partition);
   await cluster.withCopy(async (copy) => {
     await copy.run(`kafka-lab broker kill ${leader}`);

@@ -4,7 +4,7 @@ import type { Verdicts } from './verdicts';
 import type { Walk } from './walks';
 
 /** What a judge gets: a cluster after a walk, and what kafka-lab says about it. */
-export interface Hearing extends Pick<Verdicts, 'expect' | 'skip'> {
+export interface Hearing extends Pick<Verdicts, 'expect' | 'skip' | 'watch'> {
   readonly walk: Walk;
   /** The records of the judged partition, and the cluster's time, after each line of the walk. */
   readonly afterLines: readonly { readonly fates: Fates; readonly nowMs: number }[];

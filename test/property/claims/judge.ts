@@ -14,8 +14,10 @@ import {
   judgePreferredElection,
 } from './leaderClaims';
 import { judgeLossReason } from './lossClaims';
+import { obstacleKindsOf } from './obstacles';
 import { Probe } from './probe';
 import { judgeCommittedRecords, judgeDisks, judgeHolders, judgeLossCounts, judgeRetention } from './recordClaims';
+import { judgeRestart } from './restartClaims';
 import { judgeCompaction, judgeInternalRepairs, judgeRisks, judgeSettings } from './slowClaims';
 import type { Verdicts } from './verdicts';
 import type { Walk } from './walks';
@@ -24,14 +26,14 @@ import { judgeIsrReasons, judgeMove, judgeWrite, judgeWriteRecovery } from './wr
 const clusterJudges = [judgeTexts, judgeSessions, judgeEffects, judgeLags];
 const partitionJudges = [
   ...[judgeNextLeader, judgePreferredElection, judgeFixes, judgeBestFix, judgeCompleteReplica, judgeLeaderReason],
-  ...[judgeCauses, judgeSymptomEnds, judgeRepairs, judgeClusterPage, judgeRehearsal],
+  ...[judgeCauses, judgeSymptomEnds, judgeRepairs, judgeClusterPage, judgeRehearsal, judgeRestart],
   ...[judgeWrite, judgeWriteRecovery, judgeMove, judgeIsrReasons],
   ...[judgeDisks, judgeRetention, judgeLossCounts, judgeHolders, judgeCommittedRecords, judgeLossReason],
 ];
 /** A walk gets only one of these. */
 const slowJudges = [judgeSettings, judgeRisks, judgeCompaction, judgeInternalRepairs, judgeInternalRepairs];
 
-export async function judgeWalk(walk: Walk, { expect, skip }: Verdicts): Promise<void> {
+export async function judgeWalk(walk: Walk, { expect, skip, watch, drawn }: Verdicts): Promise<void> {
   const cluster = new Probe(walk.judged);
   try {
     const afterLines: Hearing['afterLines'][number][] = [];
@@ -39,10 +41,11 @@ export async function judgeWalk(walk: Walk, { expect, skip }: Verdicts): Promise
       await cluster.run(line);
       afterLines.push({ fates: cluster.fates(), nowMs: cluster.nowMs });
     }
-    const hearing = { walk, afterLines, cluster, status: await cluster.status(), expect, skip };
+    for (const kind of obstacleKindsOf(cluster)) drawn.add(kind);
+    const hearing = { walk, afterLines, cluster, status: await cluster.status(), expect, skip, watch };
     for (const judge of clusterJudges) await judge(hearing);
     if (!cluster.exists) return skip('the judged topic is deleted');
-    const answer = await cluster.json(`explain ${cluster.name}`);
+    const answer = watch('explain PARTITION', await cluster.json(`explain ${cluster.name}`));
     if (answer.writes.outcome === 'deleting' || cluster.hasWaitingDeletion)
       return skip('the judged topic is being deleted');
     for (const judge of partitionJudges) await judge({ ...hearing, answer });

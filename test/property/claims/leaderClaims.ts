@@ -12,6 +12,7 @@ export async function judgeNextLeader(hearing: PartitionHearing): Promise<void> 
   if (next === undefined) return;
   await cluster.withCopy(async (copy) => {
     if (next) copy.waitUntil(next.atMs);
+    else if (preferred?.lookedUntilMs) copy.waitUntil(preferred.lookedUntilMs);
     else copy.wait();
     const { leader, answers } = copy.state();
     if (!next) return expect('no leader comes', offline ? !answers : leader !== preferred!.broker, leader);

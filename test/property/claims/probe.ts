@@ -18,6 +18,9 @@ export type Fates = ReadonlyMap<string, RecordWithFate>;
 /** Longer than every timer that changes a leader or an ISR, ms. */
 const longWaitMs = 12 * 60_000;
 
+/** Longer than a catch-up or a throttled copy of a walk. A judge that waits only as long as a trial shares its error. */
+const busyWaitMs = 3 * 3_600_000;
+
 /** A consumer waits in real time for other members. This pace of the real-time clock ends that wait at once. */
 const tickMs = 1000;
 
@@ -84,6 +87,10 @@ export class Probe {
     return requests.some(({ apiKey, body }) => apiKey === 'DeleteTopics' && body.includes(`"${this.partition.topic}"`));
   }
 
+  private get isBusy(): boolean {
+    return this.read((view) => view.catchUpTimeMs() > 0 || view.nodes().some((node) => node.throttledSinceMs !== null));
+  }
+
   get hasCutLinks(): boolean {
     return this.read((view) => view.cuts().length > 0);
   }
@@ -112,7 +119,8 @@ export class Probe {
     return new Map(lostFirst.map((each) => [toText(each.record.value ?? new Uint8Array()), each]));
   }
 
-  wait(ms = longWaitMs): void {
+  /** By default, until the cluster has come to rest. */
+  wait(ms = this.isBusy ? busyWaitMs : longWaitMs): void {
     this.lab.withSession((session) => session.advance(ms));
   }
 

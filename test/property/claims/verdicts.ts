@@ -1,3 +1,5 @@
+import { type ObstacleKind, obstacleKinds } from '../../../src/features/common/obstacles/obstacle';
+
 /**
  * Every kind of claim that the judge tests. A run fails if it has tested a kind in no walk. Only a long run is sure to
  * meet the `rare` kinds.
@@ -37,6 +39,9 @@ export const claimKinds = {
   'writes already fail or wait': 'common',
   'a partition is interrupted only temporarily': 'rare',
   'writes work after a safe rehearsal': 'rare',
+  'preferred leaders return as predicted': 'common',
+  'a rehearsed restart is harmless now, or names its wait': 'common',
+  'a blamed throttle adds time': 'rare',
   // writeClaims.ts
   'a write succeeds': 'common',
   'a write fails': 'common',
@@ -67,6 +72,13 @@ export const claimKinds = {
   'a repaired coordinator serves clients': 'rare',
 } as const;
 
+/** The fields of answers that no judge reads yet. A new field gets a judge instead of an entry here. */
+const knownUnjudged = [
+  ...['lastIsr', 'explanations', 'linkWarnings', 'notes', 'effects', 'risks'].map((field) => `explain PARTITION: ${field}`),
+  ...['command', 'notes', 'events'].map((field) => `explain: ${field}`),
+  ...['brokers', 'hasController', 'offline', 'belowMinIsr', 'waiting', 'interrupted', 'lostRecords', 'risks', 'unknowns'].map((field) => `rehearse lose: ${field}`),
+];
+
 export type ClaimKind = keyof typeof claimKinds;
 
 /** The results of a run. A judge that has found a claim must end with `expect` or `skip`. */
@@ -75,6 +87,10 @@ export class Verdicts {
   /** How often each reason has prevented a test. */
   readonly skipped = new Map<string, number>();
   readonly falseClaims: string[] = [];
+  /** The kinds of obstacles that a judged cluster had. */
+  readonly drawn = new Set<ObstacleKind>();
+  /** For each field of an answer, whether a judge has read it. */
+  private readonly fields = new Map<string, boolean>();
 
   readonly expect = (kind: ClaimKind, isTrue: boolean, details: unknown): void => {
     if (!(kind in claimKinds)) throw new Error(`claimKinds lacks "${kind}"`);
@@ -86,6 +102,27 @@ export class Verdicts {
   readonly skip = (reason: string): void => {
     this.skipped.set(reason, (this.skipped.get(reason) ?? 0) + 1);
   };
+
+  /** Returns the answer of a command, and notes which of its fields the judges read. */
+  readonly watch = <Answer extends object>(command: string, answer: Answer): Answer => {
+    const nameOf = (field: string | symbol) => `${command}: ${String(field)}`;
+    for (const name of Object.keys(answer).map(nameOf)) this.fields.set(name, this.fields.get(name) ?? false);
+    return new Proxy(answer, {
+      get: (target, field) => {
+        if (field in target) this.fields.set(nameOf(field), true);
+        return target[field];
+      },
+    });
+  };
+
+  /** A new claim comes with a new field, so this finds a claim that `claimKinds` does not list. */
+  unjudgedFields(): readonly string[] {
+    return [...this.fields].filter(([name, isRead]) => !isRead && !knownUnjudged.includes(name)).map(([name]) => name);
+  }
+
+  undrawnObstacles(): readonly string[] {
+    return Object.keys(obstacleKinds).filter((kind) => !this.drawn.has(kind as ObstacleKind));
+  }
 
   untested(frequencies: readonly string[]): readonly string[] {
     const kinds = Object.keys(claimKinds) as ClaimKind[];

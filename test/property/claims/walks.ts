@@ -1,6 +1,6 @@
 import type { TopicPartition } from '../../../src/base/protocol/topicPartition';
 import { Dice } from './dice';
-import { type Layout, layoutKinds, layoutOf, move, planFile, servers } from './layouts';
+import { addressOf, type Layout, layoutKinds, layoutOf, move, planFile, servers } from './layouts';
 
 export const uncleanElection = `kafka-leader-election ${servers} --election-type unclean --all-topic-partitions`;
 
@@ -33,11 +33,50 @@ export function walkOf(number: number): Walk {
     steps.write(),
     ...dice.subset(steps.read(), steps.read()),
     ...(number % 13 < 2 ? steps.slowRestart() : []),
+    ...(number % 13 === 1 || number % 13 === 4 ? steps.throttledRestart() : []),
+    ...(number % 13 === 6 && layout.kind !== 'compose' ? steps.wrongAddress() : []),
     ...Array.from({ length: dice.between(1, 10) }, () => steps.next()).flat(),
     ...(dice.one(true, false, false) ? steps.ending() : []),
     ...(layout.sessionPeer === 'zookeeper' && number % 7 >= 5 ? steps.zooKeeperFailure() : []),
   ];
   return { number, judged: steps.judged, lines };
+}
+
+/** A short walk about t-0. @param steps commands of kafka-lab, separated by commas, and other command lines */
+export function fixedWalk(options: string, creation: string, steps: string): Walk {
+  const lines = [
+    `kafka-lab init --seed 7 ${options} --broker-config offsets.topic.num.partitions=1`,
+    `kafka-topics ${servers} --create --topic t --replica-assignment ${creation}`,
+    `kafka-console-consumer ${servers} --topic t --group g --timeout-ms 5000`,
+    ...steps.split(', ').map((step) => (step.startsWith('kafka-') ? step : `kafka-lab ${step}`)),
+  ];
+  return { number: 4, lines, judged: { topic: 't', partition: 0 } };
+}
+
+/** Two of three voters run. No step of a random walk leaves a node that has never started. */
+export function walkWithoutThirdVoter(): Walk {
+  const fileOf = (id: number) =>
+    [
+      'plan:process.roles=broker,controller',
+      `node.id=${id}`,
+      'controller.listener.names=CONTROLLER',
+      `log.dirs=/var/lib/kafka-${id}`,
+      `controller.quorum.voters=${[1, 2, 3].map((voter) => `${voter}@localhost:1909${voter}`)}`,
+      `listeners=PLAINTEXT://${addressOf(id)},CONTROLLER://localhost:1909${id}`,
+      'offsets.topic.num.partitions=1',
+      'offsets.topic.replication.factor=2',
+    ].join('\n');
+  const lines = [
+    'kafka-lab init --seed 7 --profile 3.9-kraft --empty',
+    ...[1, 2].flatMap((id) => [
+      `kafka-storage format -t AAAAAAAAQACAAAAAAAAAAQ -c ${fileOf(id)}`,
+      `kafka-server-start -daemon ${fileOf(id)}`,
+    ]),
+    'kafka-lab settle',
+    `kafka-topics ${servers} --create --topic t --replica-assignment 1:2`,
+    'kafka-lab broker kill 2',
+  ];
+  return { number: 1, lines, judged: { topic: 't', partition: 0 } };
 }
 
 class Steps {
@@ -62,6 +101,25 @@ class Steps {
       this.write(this.judged),
       `kafka-lab broker start ${id}`,
     ];
+  }
+
+  /** At 1 byte/s the follower copies nothing, and at 10 MB/s the throttle adds no time. */
+  throttledRestart(): readonly string[] {
+    const [id, rate] = [this.replicas.at(-1), this.dice.one(1, 10_000_000)];
+    const alter = `kafka-configs ${servers} --alter --add-config leader.replication.throttled`;
+    return [
+      `${alter}.replicas=* --topic ${this.judged.topic}`,
+      ...this.layout.brokerIds.map((each) => `${alter}.rate=${rate} --broker ${each}`),
+      `kafka-lab broker stop ${id}`,
+      this.write(this.judged, '--acks 1'),
+      `kafka-lab broker start ${id}`,
+    ];
+  }
+
+  wrongAddress(): readonly string[] {
+    const id = this.broker();
+    const setting = 'advertised.listeners=PLAINTEXT://nowhere:9092';
+    return [`kafka-lab broker stop ${id}`, `kafka-lab broker start ${id} --broker-config ${setting}`];
   }
 
   next(): readonly string[] {

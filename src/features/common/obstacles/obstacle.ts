@@ -4,7 +4,7 @@ import type { Fault } from '../../../sim/model/faults';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 
 /** Every kind of obstacle. One that ends by itself needs only time, unless another obstacle holds it up. */
-const obstacleKinds = {
+export const obstacleKinds = {
   'missing-broker': { endsByItself: false },
   'never-started': { endsByItself: false },
   'not-running': { endsByItself: false },
@@ -27,7 +27,7 @@ const obstacleKinds = {
   throttle: { endsByItself: true },
 } as const;
 
-type ObstacleKind = keyof typeof obstacleKinds;
+export type ObstacleKind = keyof typeof obstacleKinds;
 
 /** A condition that now makes a node or a replica unavailable. */
 export interface Obstacle {
