@@ -28,8 +28,11 @@ export type DueCause = { readonly kind: 'due' } & (
   | ({ readonly rule: 'fell-behind' } & WithFollowers & WithConfig)
   /** A broker gets a session with ZooKeeper or the KRaft controller. `wasRunning`: its process was not restarted. */
   | ({ readonly rule: 'came-up'; readonly wasRunning?: true } & WithNode)
-  /** A follower has fetched the records that it lacked. `throttled`: only as many as a replication throttle allows. */
-  | ({ readonly rule: 'caught-up'; readonly throttled: boolean } & WithNode)
+  /**
+   * A follower has fetched the records that it lacked. `throttled`: only as many as a replication throttle allows.
+   * `isThrottleIdle`: so far the follower has waited only for its time to catch up.
+   */
+  | ({ readonly rule: 'caught-up'; readonly throttled: boolean; readonly isThrottleIdle?: true } & WithNode)
   | ({ readonly rule: 'disk-full'; readonly dir: string } & WithNode)
   /** A broker has told the controller about a directory that failed earlier. */
   | ({ readonly rule: 'dir-reported' } & WithNode)

@@ -43,8 +43,8 @@ const reasons: Reasons = {
   'stopped-fetching': (cause) => lagReason('{0} did not fetch for {1}', cause),
   'fell-behind': (cause) => lagReason('{0} was behind the leader for longer than {1}', cause),
   'came-up': ({ node, wasRunning }) => [wasRunning ? '{0} got a new session' : '{0} started', nodeName(node)],
-  'caught-up': ({ node, throttled }) => [
-    throttled ? '{0} caught up under a throttle' : '{0} caught up',
+  'caught-up': ({ node, throttled, isThrottleIdle }) => [
+    throttled && !isThrottleIdle ? '{0} caught up under a throttle' : '{0} caught up',
     nodeName(node),
   ],
   'disk-full': ({ node, dir }) => ['{0} could not write to {1} (No space left on device)', nodeName(node), dir],

@@ -45,7 +45,9 @@ export function* throttledFetch(
   const { id } = node;
   const next = nextFetchOf(usage, id);
   const throttled = !(next.kind === 'planned' && next.isThrottleDeleted);
-  const cause = { kind: 'due', rule: 'caught-up', throttled, ...causeBroker(id) } as const;
+  const isIdle = view.catchUpTimeMs() > 0 && !usage?.transfers.some(({ follower }) => follower === id);
+  const idle = isIdle ? ({ isThrottleIdle: true } as const) : {};
+  const cause = { kind: 'due', rule: 'caught-up', throttled, ...idle, ...causeBroker(id) } as const;
   const canJoin = canCatchUp(node) && view.controller.isAvailable(view);
   if (hasOldEffect(view, 'throttleIsOneDeadline')) {
     if (!canJoin) return;

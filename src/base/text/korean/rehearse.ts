@@ -39,6 +39,8 @@ export const rehearsalSentences = {
   'under min ISR for {0}': '{0} 동안 min ISR 미달',
   'The restarts begin after {0}, when the throttled replicas have caught up':
     '{0} 뒤, 스로틀이 걸린 레플리카가 모두 따라잡으면 재시작합니다',
+  'The restarts begin after {0}, with {1} in sync again. An earlier stop can interrupt more partitions.':
+    '{0} 뒤, {1}{이/가} 다시 동기화된 상태에서 재시작합니다. 더 일찍 멈추면 더 많은 파티션이 중단될 수 있습니다.',
   'Some replicas are on brokers that are down. Brokers to start before the rolling restart: {0}':
     '일부 레플리카가 죽은 브로커에 있습니다. 롤링 재시작 전에 시작할 브로커: {0}',
   'Lagging brokers should restart earlier. Try: kafka-lab rehearse restart --safe-order':

@@ -105,5 +105,4 @@ export const toolReasonSentences = {
   "the topic's own {0} overrides the brokers' value": '토픽에 지정한 {0} 설정이 브로커 설정보다 우선합니다',
   'the controller elects leaders, and it still has {0}': '리더를 선출하는 컨트롤러의 설정은 여전히 {0}입니다',
   'The producer reaches no broker': '프로듀서가 어느 브로커에도 연결하지 못합니다',
-  '{0} has only {1}, and the numbers begin at 0.': '{0} 토픽에는 {1}만 있고, 번호는 0부터 시작합니다.',
 } as const;

@@ -1,3 +1,4 @@
+import { brokersPhrase } from '../../../sim/story/basicEvents';
 import { durationPhrase, secondsPhrase } from '../../../base/text/durations';
 import type { Sentence } from '../../../base/text/korean/sentences';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
@@ -54,12 +55,18 @@ export function* lossLines(loss: BrokerLoss, canvas: Canvas, showAll: boolean): 
 /** What is interrupted while the brokers restart one after another. */
 export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: boolean): Iterable<string> {
   const { paint } = canvas;
-  const { restarts, waitedMs, catchUpMs, startFirst, hasBetterOrder } = result;
+  const { restarts, waitedMs, waitedFor, catchUpMs, startFirst, hasBetterOrder } = result;
   const idsOf = (some: readonly Restart[]) => some.map(({ broker }) => broker).join(', ');
   if (waitedMs > 0)
     yield* sentenceLines(canvas, [
       'The restarts begin after {0}, when the throttled replicas have caught up',
       durationPhrase(waitedMs),
+    ]);
+  else if (waitedFor)
+    yield* sentenceLines(canvas, [
+      'The restarts begin after {0}, with {1} in sync again. An earlier stop can interrupt more partitions.',
+      durationPhrase(waitedFor.durationMs),
+      brokersPhrase(waitedFor.brokers),
     ]);
   const harmless = restarts.filter(({ outages, losesController }) => outages.length === 0 && !losesController);
   if (harmless.length > 0)

@@ -1,3 +1,4 @@
+import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { partitionText } from '../../../base/protocol/topicPartition';
 import type { Phrase } from '../../../base/text/phrase';
 import { throttledFetchRate } from '../../../sim/log/replicationThrottle';
@@ -43,6 +44,15 @@ export function slowestFollower(view: ClusterView, followers: Iterable<Follower>
     if (rate < (slowest?.rate ?? unlimitedRate)) slowest = { ...follower, rate };
   }
   return slowest;
+}
+
+/** Whether a throttle has held back the last replica that has joined an ISR since this offset of the history. */
+export function hasThrottleAddedTime(view: StoredCluster, firstOffset: number): boolean {
+  let isHeldBack = false;
+  for (const { cause } of view.past.records({ type: 'PartitionChangeRecord', firstOffset })) {
+    if (cause.kind === 'due' && cause.rule === 'caught-up') isHeldBack = cause.throttled && !cause.isThrottleIdle;
+  }
+  return isHeldBack;
 }
 
 /** Names the lowest of these throttles. */

@@ -17,6 +17,7 @@ import { brokerRisks, catchUpRisks, outageRisks, reassignmentRisks, surveyPartit
 import { TestWrites } from './testWrites';
 import {
   followersOn,
+  hasThrottleAddedTime,
   listsThrottledReplicas,
   slowestFollower,
   type ThrottledFollower,
@@ -62,6 +63,8 @@ export interface RollingRestart {
    * throttle. It is 0 if there was no such broker.
    */
   readonly waitedMs: number;
+  /** The brokers that have caught up before the first restart, and the cluster time (ms) until that restart. */
+  readonly waitedFor?: { readonly brokers: readonly number[]; readonly durationMs: number };
   /** The time (ms) of `kafka-lab replication catch-up`. Missing if it is 0. */
   readonly catchUpMs?: number;
   /** Dead brokers that the user should start first, because their partitions or the quorum cannot lose another one. */
@@ -153,6 +156,7 @@ export function restartBrokers(
   }
   const ids = running.map(({ id }) => id).sort((one, other) => one - other);
   const beginMs = session.currentTimeMs;
+  const firstOffset = session.read((view) => view.past.nextOffset());
   const before = session.read((view) => ({ survey: surveyPartitions(view), moves: reassignmentRisks(view) }));
   // Settle first, so that the effects of earlier failures are not counted for the restarts.
   session.settle();
@@ -168,9 +172,9 @@ export function restartBrokers(
       caughtUpIds: behindBefore.filter((id) => !behindNow.has(id)),
     };
   });
-  const waitedMs = running.some(({ throttledSinceMs }) => throttledSinceMs !== null)
-    ? session.currentTimeMs - beginMs
-    : 0;
+  const settledMs = session.currentTimeMs - beginMs;
+  const wasThrottled = running.some(({ throttledSinceMs }) => throttledSinceMs !== null);
+  const waitedMs = wasThrottled && session.read((view) => hasThrottleAddedTime(view, firstOffset)) ? settledMs : 0;
   const shrunkIsrs = session.read(shrunkPartitions);
   const restartOrder =
     order === 'safe'
@@ -242,6 +246,7 @@ export function restartBrokers(
     judgement,
     restarts,
     waitedMs,
+    ...(caughtUpIds.length > 0 && settledMs > 0 && { waitedFor: { brokers: caughtUpIds, durationMs: settledMs } }),
     ...(catchUpMs > 0 && { catchUpMs }),
     startFirst: [...neededIds].filter((id) => !ids.includes(id)).sort((one, other) => one - other),
     // `safeOrder` moves the controller to the end. That does not count as better, so pass -1 (`noLeader`) as its id.

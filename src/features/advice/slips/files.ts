@@ -1,3 +1,4 @@
+import { unknownPartition } from '../explain/hints/unknownPartition';
 import { parseJson } from '../../../base/jvm/jackson';
 import type { JsonNode } from '../../../base/jvm/jsonNode';
 import { partitionText } from '../../../base/protocol/topicPartition';
@@ -14,7 +15,7 @@ import { findPartition } from '../../../sim/model/findPartition';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { Call, OptionWithValue } from './call';
 import { certain, withGuessedObject } from './correction';
-import { nearestTopic, unknownBroker, unknownPartition } from './names';
+import { nearestTopic, unknownBroker } from './names';
 import { optionOfLevel } from './settingPlaces';
 import { type Situation, type Slip, withSimilar } from './slip';
 

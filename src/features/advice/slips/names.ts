@@ -1,3 +1,4 @@
+import { unknownPartition } from '../explain/hints/unknownPartition';
 import { topicFilter } from '../../../base/jvm/topicFilter';
 import { nearestWord } from '../../../base/text/nearestWord';
 import type { Phrase } from '../../../base/text/phrase';
@@ -125,14 +126,6 @@ export const nearestTopic = (view: StoredCluster, name: string): string | undefi
     name,
     view.topics().map((each) => each.name),
   );
-
-export function unknownPartition(view: StoredCluster, name: string, partition: number): Phrase | undefined {
-  const count = view.partitionCount(view.topic(name)!);
-  if (partition >= 0 && partition < count) return undefined;
-  return count === 1
-    ? ['{0} has no partition {1}. Its only partition is 0.', name, partition]
-    : ['{0} has no partition {1}. Its partitions are 0 to {2}.', name, partition, count - 1];
-}
 
 export function unknownBroker(view: StoredCluster, ids: readonly number[]): Phrase | undefined {
   const unknown = ids.find((id) => !view.node(id));

@@ -1,3 +1,4 @@
+import { type Horizon, horizonOf, horizonText, waitOnCopy } from '../diagnosis/trialWait';
 import { partitionText } from '../../../../base/protocol/topicPartition';
 import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { timeText } from '../../../../base/text/timeText';
@@ -12,7 +13,7 @@ import type { CliContext } from '../../../common/command/context';
 import { nameList } from '../../../views/status/effects';
 import { commandLines } from '../diagnosis/diagnosisPage';
 import { allowsTrials, withTrials } from '../diagnosis/trials';
-import { addressForElection, electionCommand, rebalanceRule, waitLimitMs } from '../partition/nextLeader';
+import { addressForElection, electionCommand, rebalanceRule } from '../partition/nextLeader';
 import type { ExplainPrinter } from '../printer';
 import { planFile, type Repair, stepsWithPlan } from '../repairs/repairs';
 
@@ -21,7 +22,7 @@ const indent = 2;
 const maxInPlan = 12;
 
 /** Partitions whose preferred leader runs, but does not lead. `--format json` prints these fields. */
-export interface DisplacedLeaders {
+export interface DisplacedLeaders extends Horizon {
   readonly partitions: readonly string[];
   /** Those whose preferred leader is not in the ISR. */
   readonly notInSync: readonly string[];
@@ -107,14 +108,19 @@ function stillDisplaced(view: StoredCluster, partitions: readonly Partition[]): 
 function waitForReturn(
   copy: ClusterSession,
   partitions: readonly Partition[],
-): Pick<DisplacedLeaders, 'endsAtMs' | 'lasting'> {
-  const ends = copy.advanceUntil(() => stillDisplaced(copy.view, partitions).length === 0, waitLimitMs(copy.view));
-  return { endsAtMs: ends ? copy.view.nowMs : null, lasting: stillDisplaced(copy.view, partitions).map(partitionText) };
+): Pick<DisplacedLeaders, 'endsAtMs' | 'lasting' | 'lookedUntilMs'> {
+  const ends = waitOnCopy(copy, () => stillDisplaced(copy.view, partitions).length === 0);
+  const lasting = stillDisplaced(copy.view, partitions);
+  return {
+    endsAtMs: ends ? copy.view.nowMs : null,
+    lasting: lasting.map(partitionText),
+    ...copy.read((view) => horizonOf(view, lasting, ({ replicas }) => replicas.slice(0, 1))),
+  };
 }
 
 export function printDisplacedLeaders(
   printer: ExplainPrinter,
-  { partitions, notInSync, text: rule, endsAtMs, lasting = [], election }: DisplacedLeaders,
+  { partitions, notInSync, text: rule, endsAtMs, lasting = [], lookedUntilMs, election }: DisplacedLeaders,
 ): void {
   const print = (text: Phrase): void => printer.printText(text, indent);
   printer.printHeading(['The preferred leader does not lead in {0}:', countPhrase(partitions.length, 'partition')]);
@@ -123,6 +129,7 @@ export function printDisplacedLeaders(
   print(rule);
   if (endsAtMs) print(['Without a command, it leads from {0} on.', timeText(endsAtMs)]);
   else if (lasting.length > 0) print(['On a copy, waiting has not made it the leader of {0}.', nameList(lasting)]);
+  if (lookedUntilMs) print(horizonText(lookedUntilMs));
   if (election) {
     print([
       'An election makes it the leader of {0} now, tested on a copy:',

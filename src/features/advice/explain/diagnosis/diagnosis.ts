@@ -1,3 +1,4 @@
+import type { Horizon } from './trialWait';
 import { byRules } from '../../../../base/orderedRules';
 import type { Phrase } from '../../../../base/text/phrase';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
@@ -19,9 +20,9 @@ import { type RunTrial, withTrials } from './trials';
 type Cause = Pick<Suspect, 'kind' | 'nodes' | 'text' | 'otherWordings'> & { readonly isProved: boolean };
 
 /** `--format json` prints these fields. */
-export interface Diagnosis extends Pick<Symptom, 'kind' | 'subject'> {
+export interface Diagnosis extends Pick<Symptom, 'kind' | 'subject'>, Horizon {
   readonly sentences: readonly Phrase[];
-  /** The cluster time (ms) at which it ends without a command. Null if it lasts, and missing without a trial. */
+  /** The cluster time (ms) of its end without a command. Null if it outlasts the trial, and missing without one. */
   readonly endsAtMs?: number | null;
   /** What running producers add to the causes. */
   readonly lastsBecause?: readonly Phrase[];
@@ -85,7 +86,7 @@ function withoutTrials({
 
 async function byTrials(runTrial: RunTrial, known: SymptomCase, damage: Damage): Promise<Diagnosis> {
   const trials = new SymptomTrials(runTrial, known, damage);
-  const ownEndMs = (await trials.endAfter([]))?.atMs ?? null;
+  const { atMs: ownEndMs, ...horizon } = await trials.ownEnd();
   const endsAtMs = known.lastsBecause.length > 0 ? null : ownEndMs;
   const lasts = endsAtMs === null;
   const proved = await provedCauses(trials.before(ownEndMs ?? Infinity), known);
@@ -93,6 +94,7 @@ async function byTrials(runTrial: RunTrial, known: SymptomCase, damage: Damage):
   return {
     ...withoutTrials(known),
     endsAtMs,
+    ...horizon,
     causes: proved.length > 0 ? proved.map(asProvedCause) : possible.map(asPossibleCause),
     repairs: lasts ? await testedRepairs(trials, known, proved) : await fasterRepairs(trials, known, proved, endsAtMs),
   };

@@ -1,6 +1,6 @@
 import { findPartition } from '../../../../sim/model/findPartition';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
-import { waitLimitMs } from '../partition/nextLeader';
+import { type Horizon, horizonOf, waitOnCopy } from './trialWait';
 import { isReadAfterAcks1 } from '../partition/writes';
 import { type Damage, damageIn } from '../repairs/damage';
 import { trialStepsOf } from '../repairs/repairSteps';
@@ -31,6 +31,18 @@ export class SymptomTrials {
     return new SymptomTrials(this.runTrial, this.known, this.damageBefore, deadlineMs);
   }
 
+  /** When the symptom ends without a command. Null if it stays. */
+  async ownEnd(): Promise<Horizon & { readonly atMs: number | null }> {
+    const { partition } = this.known.symptom;
+    const result = await this.runTrial([], (copy) => {
+      const end = this.waitForEnd(copy);
+      if (end) return { atMs: end.atMs };
+      const horizon = copy.read((view) => horizonOf(view, partition ? [partition] : [], ({ replicas }) => replicas));
+      return { atMs: null, ...horizon };
+    });
+    return result ?? { atMs: null };
+  }
+
   endAfter(steps: readonly TrialStep[]): Promise<SymptomEnd | undefined> {
     return this.runTrial(steps, (copy) => this.waitForEnd(copy));
   }
@@ -47,13 +59,12 @@ export class SymptomTrials {
   private waitForEnd(copy: ClusterSession): SymptomEnd | undefined {
     const { kind, factsIn, partition } = this.known.symptom;
     const isGone = () => factsIn(copy.view).length === 0;
-    const limitMs = waitLimitMs(copy.view);
-    if (!copy.advanceUntil(isGone, limitMs) || copy.view.nowMs >= this.deadlineMs) return undefined;
+    if (!waitOnCopy(copy, isGone) || copy.view.nowMs >= this.deadlineMs) return undefined;
     const atMs = copy.view.nowMs;
     const leader = partition && findPartition(copy.view, partition)?.leader;
     // The next preferred election can bring the symptom back.
     // A group's offset is not checked again, because a copy has no consumer that keeps ahead of retention.
-    if (kind !== 'group-offset') copy.advance(limitMs);
+    if (kind !== 'group-offset') waitOnCopy(copy, () => false);
     return copy.read((view) => (isGone() ? { atMs, leader, damage: damageIn(view) } : undefined));
   }
 }

@@ -1,3 +1,5 @@
+import { type Horizon, horizonOf, waitOnCopy } from '../diagnosis/trialWait';
+import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import type { TopicPartition } from '../../../../base/protocol/topicPartition';
 import type { Phrase, Translator } from '../../../../base/text/phrase';
 import { nextExpiryMs } from '../../../../sim/cluster/nodes';
@@ -53,7 +55,7 @@ export interface OfflineStatus {
 }
 
 /** Why the preferred replica, which is the first one, does not lead. */
-export interface PreferredReplica {
+export interface PreferredReplica extends Horizon {
   readonly broker: number;
   /** The broker is in sync, so a preferred election would make it the leader. */
   readonly could: boolean;
@@ -155,16 +157,14 @@ export async function explainPartition(
   return withTrials(context, async (runTrial) => {
     let result = answer;
     if (preferred) {
-      const next = await runTrial([], (copy) =>
-        waitForLeader(copy, partition, /* before */ undefined, (id) => id === preferred.broker),
-      );
+      const { next, ...horizon } = (await runTrial([], (copy) => waitForPreferred(copy, partition, preferred.broker)))!;
       const isElected = () =>
         runTrial([preferred.election], ({ view }) => findPartition(view, partition)?.leader === preferred.broker);
       const doesElectionFail = preferred.could && preferred.hasController && !(await isElected());
       result = {
         ...result,
-        next: next ?? null,
-        preferred: { ...preferred, ...(doesElectionFail && { doesElectionFail }) },
+        next,
+        preferred: { ...preferred, ...horizon, ...(doesElectionFail && { doesElectionFail }) },
       };
     }
     if (!mayWritesFail) return result;
@@ -175,6 +175,16 @@ export async function explainPartition(
       writes: { ...writes, outcome, ...(outcome !== 'succeeds-later' && recoveryIn(diagnoses, 'no-writes')) },
     };
   });
+}
+
+function waitForPreferred(
+  copy: ClusterSession,
+  partition: Partition,
+  id: number,
+): Horizon & { readonly next: NextLeader | null } {
+  if (!waitOnCopy(copy, () => findPartition(copy.view, partition)?.leader === id))
+    return { next: null, ...copy.read((view) => horizonOf(view, [partition], () => [id])) };
+  return { next: waitForLeader(copy, partition, /* before */ undefined, (leader) => leader === id) ?? null };
 }
 
 function recoveryIn(diagnoses: readonly Diagnosis[], symptom: Diagnosis['kind']): { readonly recovery?: Recovery } {

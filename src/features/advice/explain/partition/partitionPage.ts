@@ -1,3 +1,4 @@
+import { horizonText } from '../diagnosis/trialWait';
 import { partitionText } from '../../../../base/protocol/topicPartition';
 import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { shellText } from '../../../../base/text/shell';
@@ -185,11 +186,12 @@ function whyStillListed(
 
 function* preferredLines(
   answer: PartitionAnswer,
-  { could: canLead, hasController, because: reasonsOutsideIsr, doesElectionFail }: PreferredReplica,
+  { could: canLead, hasController, because: reasonsOutsideIsr, doesElectionFail, lookedUntilMs }: PreferredReplica,
 ): Iterable<Phrase> {
   const { next } = answer;
   if (!canLead) for (const why of reasonsOutsideIsr) yield ['{0}.', ['{0}, so a clean election cannot choose it', why]];
   if (next) yield ['It automatically becomes the leader at {0}, {1}.', timeText(next.atMs), electionCause(next)];
+  else if (lookedUntilMs) yield horizonText(lookedUntilMs);
   else if (next === null) yield ['If nothing changes, it will not become the leader.'];
   if (!hasController) yield noControllerText(answer);
   else if (doesElectionFail) yield ['It is in sync, but a preferred election has failed on a copy of this cluster.'];

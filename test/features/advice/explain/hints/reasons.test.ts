@@ -54,7 +54,7 @@ it('gives the cause of a failed kafka-lab produce, but only to a terminal', asyn
     err: expect.stringMatching(/Exception.*\nkafka-lab: pay-0 has no leader.*broker 2 was stopped/),
   });
   expect((await run(`${produce} 0`, { isTerminal: false })).hints).toEqual([]);
-  expect((await run(`${produce} 1`)).hints.join()).toContain('pay has only 1 partition');
+  expect((await run(`${produce} 1`)).hints.join()).toContain('pay has no partition 1');
   await succeed('kafka-lab broker stop 1 3');
   expect((await run(`${produce} 0`)).hints.join()).toContain('reaches no broker: broker 1 was stopped');
 });

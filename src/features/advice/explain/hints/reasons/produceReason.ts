@@ -1,4 +1,5 @@
-import { countPhrase, type Phrase } from '../../../../../base/text/phrase';
+import { unknownPartition } from '../unknownPartition';
+import type { Phrase } from '../../../../../base/text/phrase';
 import { isBroker } from '../../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
 import type { RequestTrace } from '../../../../common/command/requestTrace';
@@ -17,9 +18,11 @@ interface Write {
 /** Why `kafka-lab produce` has failed. Undefined if that is not known. */
 export function produceReason(view: StoredCluster, write: Write): Phrase | undefined {
   if (write.trace.all.length === 0) return undefined;
+  const { topic, partition } = write;
+  const unknown = partition !== undefined && view.topic(topic) && unknownPartition(view, topic, partition);
   return reasonText(
     noBrokerReason(view) ??
-      missingPartitionReason(view, write) ??
+      (unknown ? { text: unknown } : undefined) ??
       reasonAfterBootstrap(view, { ...write, clients: [], hasEnded: true }),
   );
 }
@@ -31,12 +34,4 @@ function noBrokerReason(view: StoredCluster): Reason | undefined {
     .map(({ id }) => id);
   if (ids.some((id) => ofBroker(view, id).length === 0)) return undefined;
   return blockedAt(view, ['The producer reaches no broker'], ids, (id) => ofBroker(view, id));
-}
-
-function missingPartitionReason(view: StoredCluster, { topic: name, partition }: Write): Reason | undefined {
-  const topic = view.topic(name);
-  if (!topic || partition === undefined) return undefined;
-  const { length } = view.partitions(topic);
-  if (partition < length) return undefined;
-  return { text: ['{0} has only {1}, and the numbers begin at 0.', name, countPhrase(length, 'partition')] };
 }

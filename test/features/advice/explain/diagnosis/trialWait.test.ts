@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest';
+import { terminalFolder } from '../terminalFolder';
+
+const server = '--bootstrap-server localhost:9092';
+
+/** Broker 2, the preferred leader of t-0, has just started, and lacks one record. */
+async function afterStart(catchUp: string, rate: number) {
+  const { succeed } = terminalFolder();
+  const say = async (line: string) => (await succeed(`kafka-lab ${line}`)).out.replaceAll(/\s+/g, ' ');
+  await say('init --seed 7');
+  const configs = '--config min.insync.replicas=2 --config leader.replication.throttled.replicas=0:1';
+  await succeed(`kafka-topics ${server} --create --topic t --replica-assignment 2:1:3 ${configs}`);
+  await succeed(`kafka-configs ${server} --alter --broker 1 --add-config leader.replication.throttled.rate=${rate}`);
+  for (const line of [`replication catch-up ${catchUp}`, 'broker stop 2', 'produce t one', 'broker start 2'])
+    await say(line);
+  return say;
+}
+
+it('waits for a long catch-up, says so, and does not blame an idle throttle', async () => {
+  const say = await afterStart('10m', 10_000_000);
+  expect(await say('explain t-0')).toContain('It automatically becomes the leader at');
+  expect(await say('explain')).toContain('Without a command, it leads from');
+  expect(await say('rehearse restart 1')).toMatch(/The restarts begin after [^,]+, with broker 2 in sync again/);
+  await say('clock advance 10m');
+  const events = await say('events');
+  expect(events).toContain('broker 2 caught up');
+  expect(events).not.toContain('under a throttle');
+});
+
+it('says how far it has looked if a throttled copy outlasts the trial', async () => {
+  const say = await afterStart('0s', 1);
+  const page = await say('explain t-0');
+  expect(page).toContain('The trial has not looked further.');
+  expect(page).not.toContain('will not become the leader');
+});
