@@ -112,6 +112,13 @@ async function writeRecords(
   const written: Phrase = ['Wrote {0} to {1}', countPhrase(values.length, 'record'), topic];
   if (!transactions || !identity) {
     printWrapped(context, written);
+    const doubled = session.read((view) => doubledCount(view, causeOf(context).words, firstHistoryOffset));
+    if (doubled > 0)
+      printWrapped(context, [
+        'A retry has added {0} to the log again, because the producer is not idempotent: kafka-lab ledger {1}',
+        countPhrase(doubled, 'record'),
+        topic,
+      ]);
     // With `--acks all`, explain how long each acknowledgement took. Without --acks, explain only the acknowledgements
     // for which the leader waited for followers.
     if (options.acks === 'all' || options.acks === undefined)
@@ -131,6 +138,17 @@ async function writeRecords(
     producerEpoch,
     endPhrases[options.end],
   ]);
+}
+
+/** The duplicates that the retries of this command have written. Other producers may have written meanwhile. */
+function doubledCount(view: StoredCluster, words: readonly string[], firstOffset: number): number {
+  let count = 0;
+  for (const { record, cause } of view.past.records({ firstOffset, type: 'AppendRecord' })) {
+    const isOwn = cause.kind === 'command' && cause.words.join(' ') === words.join(' ');
+    if (isOwn && record.type === 'AppendRecord' && record.retryEffect === 'doubled')
+      count += record.lastOffset - record.baseOffset + 1;
+  }
+  return count;
 }
 
 /** A leader acknowledges a batch with known sequence numbers, but does not write it. @throws CliRefusal */

@@ -72,9 +72,14 @@ export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
   endDirFaults(turn, ['offline-dir'], node);
   const dirsError = failedDirsProblem(turn, node);
   if (dirsError)
-    return cannotStart(['{0}. Replace the disk: kafka-lab fault lose-disk {1}', dirsError, node.id], {
-      reason: 'failed-dirs',
-    });
+    return cannotStart(
+      offering('recovery', [
+        '{0}. Repair the disk, which keeps its records: kafka-lab fault clear {1}. Or replace it with an empty one: kafka-lab fault lose-disk {1}',
+        dirsError,
+        node.id,
+      ]),
+      { reason: 'failed-dirs' },
+    );
   const storageError = storageProblem(turn, node);
   if (storageError) {
     const { message, isOtherCluster } = storageError;

@@ -36,8 +36,9 @@ const withoutWarnings = [
   'features/views/status/compose/adviceText.ts',
   'features/advice/explain/diagnosis/symptoms.ts',
   'features/advice/explain/cluster/brokerPage.ts: printer.printCommands',
-  // It names the loss itself.
+  // They name the loss themselves.
   'features/advice/explain/hints/reasons/uncleanSetting.ts',
+  'features/advice/explain/repairs/editPrice.ts',
   // What to type in place of a program that is not simulated
   'features/waysIn/shell/missingPrograms.ts',
   'features/operations/clock/scriptDate.ts',

@@ -70,7 +70,6 @@ export const explainSentences = {
     '"{0}"에 대한 설명이 없습니다. orders-0 같은 파티션이나 그룹, 설정, 오류, 용어를 입력하세요',
   '{0}. Did you mean: {1}?': '{0}. 비슷한 이름: {1}',
 
-  "Kafka's message: {0}": 'Kafka의 메시지: {0}',
   'Java clients throw {0}. Its number in the protocol is {1}.':
     'Java 클라이언트에서는 {0} 예외입니다. 프로토콜의 오류 코드는 {1}입니다.',
 
@@ -212,4 +211,22 @@ export const explainSentences = {
 
   // Lost records.
   '{0} (offset {1})': '{0}(오프셋 {1})',
+  'Broker {0} has no replicas. Kafka moves none to it by itself.':
+    '{0}번 브로커에는 레플리카가 없습니다. Kafka는 레플리카를 자동으로 옮기지 않습니다.',
+  'It gets some only from new topics, new partitions or a reassignment: kafka-reassign-partitions --generate':
+    '토픽이나 파티션을 새로 만들거나 재할당해야 레플리카가 생깁니다: kafka-reassign-partitions --generate',
+  'Its default message in Kafka 4.4: {0}': 'Kafka 4.4의 기본 메시지: {0}',
+  'The exception in the line: {0}': '이 줄에 있는 예외: {0}',
+  '{0} on {1}, which decides as the controller': '{0} ({1}의 값. 이 노드가 컨트롤러로서 결정합니다)',
+  '{0}, only for topics that are created automatically': '{0}. 자동 생성되는 토픽에만 적용됩니다',
+  'dynamic value of controller {0}': '{0}번 컨트롤러의 동적 설정',
+  'server.properties of controller {0}': '{0}번 컨트롤러의 server.properties',
+  'the controller does not read it': '컨트롤러는 이 값을 읽지 않음',
+  '{0} on the controller': '컨트롤러에서 {0}',
+  'Add replicas with a reassignment.': '재할당으로 레플리카를 늘립니다.',
+  'Replace {0} with a reassignment.': '재할당으로 {0}의 레플리카를 다른 브로커로 옮기세요.',
+  '{0} The plan covers {1} of the {2} partitions with this cause. Ask again afterwards.':
+    '{0} 이 계획에는 원인이 같은 파티션 {2}개 중 {1}개가 들어 있습니다. 적용한 뒤 다시 확인하세요.',
+  '{0} The plan covers all {1} partitions with this cause.':
+    '{0} 이 계획에는 원인이 같은 파티션 {1}개가 모두 들어 있습니다.',
 } as const;

@@ -160,8 +160,6 @@ export const findingSentences = {
   'They fail, and the deletion has not ended.': '쓰기는 실패하고, 삭제는 아직 끝나지 않았습니다.',
   'Add brokers.': '브로커를 추가합니다.',
   'Change the settings of the brokers.': '브로커 설정을 바꿉니다.',
-  'Add replicas with a reassignment. Other partitions of the topic may need them too.':
-    '재할당으로 레플리카를 늘립니다. 이 토픽의 다른 파티션에도 필요할 수 있습니다.',
   'Lower min.insync.replicas.': 'min.insync.replicas를 낮춥니다.',
   'Write with acks=1.': 'acks=1로 씁니다.',
   'the link between {0} and {1} is slow': '{0}{과/와} {1} 사이의 링크가 느림',

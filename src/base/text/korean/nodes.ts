@@ -16,7 +16,6 @@ export const nodeSentences = {
   // Starting and stopping.
   '{0} {1}': '{0} {1}',
   '{0} cannot start: {1}': '{0}{을/를} 시작할 수 없습니다: {1}',
-  '{0}. Replace the disk: kafka-lab fault lose-disk {1}': '{0}. 디스크 교체하기: kafka-lab fault lose-disk {1}',
   'broker {0} has no session to conflict with. Start it: kafka-lab broker start {0}':
     '브로커 {0}에는 충돌할 세션이 없습니다. 먼저 시작하세요: kafka-lab broker start {0}',
   'the second broker {0} waits: no controller is available for its registration':

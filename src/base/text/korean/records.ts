@@ -106,4 +106,6 @@ export const recordSentences = {
     '팔로워가 즉시 복제하고 있어 진행할 단계가 없습니다. 한 단계씩 복제하려면: kafka-lab replication stepwise',
   'Nothing to fetch: every follower has all records and knows the high watermark':
     '가져갈 것이 없습니다. 모든 팔로워의 레코드와 하이 워터마크가 최신입니다',
+  'A retry has added {0} to the log again, because the producer is not idempotent: kafka-lab ledger {1}':
+    '멱등 프로듀서가 아니라서 재시도 때 {0}{이/가} 로그에 중복 기록되었습니다: kafka-lab ledger {1}',
 } as const;

@@ -68,4 +68,17 @@ export const refusalSentences = {
     "'{0}' 명령의 인자가 너무 많습니다. {1}개를 받는데 {2}개를 입력했습니다",
   'Allowed choices are {0}.': '사용할 수 있는 값: {0}',
   "option '--safe-order' cannot be used with ids of brokers": "'--safe-order' 옵션은 브로커 ID와 함께 쓸 수 없습니다",
+  'Its disk has the id {0}. To keep the records, use that id again.':
+    '디스크에 기록된 ID는 {0}입니다. 레코드를 보존하려면 그 ID를 다시 쓰세요.',
+  'Cause: {0}.': '원인: {0}.',
+  'its disk was full': '디스크가 가득 찼음',
+  'a log directory that it needs had failed': '필요한 로그 디렉터리에 장애가 있었음',
+  'its disk belonged to another cluster': '디스크가 다른 클러스터의 것이었음',
+  'its disk belonged to broker {0}': '디스크가 {0}번 브로커의 것이었음',
+  'another session still had its id': '같은 ID의 세션이 남아 있었음',
+  'it could not reach ZooKeeper': 'ZooKeeper에 접속하지 못했음',
+  'another process had locked {0}': '다른 프로세스가 {0} 디렉터리를 잠갔음',
+  'another process had port {0}': '다른 프로세스가 {0} 포트를 쓰고 있었음',
+  'another broker had registered its address': '다른 브로커가 같은 주소를 등록했음',
+  'it could not listen on {0}': '{0} 주소에서 수신 대기하지 못했음',
 } as const;

@@ -27,6 +27,7 @@ import { absenceSymptom, brokerSymptom, type Symptom } from '../diagnosis/sympto
 import type { ExplainOptions } from '../options';
 import { ExplainPrinter } from '../printer';
 import { adviceForAllClients, printAdvice } from '../repairs/composeFile';
+import { priceOfEdits } from '../repairs/editPrice';
 
 const indent = 2;
 
@@ -37,14 +38,16 @@ const indent = 2;
 export async function explainBroker(context: CliContext, id: number, { format, lang }: ExplainOptions): Promise<void> {
   const printer = await ExplainPrinter.open(context, lang);
   const [diagnosis] = format === 'json' ? [] : await diagnose(context, (view) => symptomsOf(view, id));
+  const advice = context.open().read(adviceForAllClients);
+  const price = await priceOfEdits(context, advice);
   context.open().read((view) => {
     const reachability = new Reachability(view);
     const { addresses, brokers } = reachability;
     const broker = brokers.find((each) => each.id === id);
-    const advice = adviceForAllClients(view);
     if (!broker) {
       // A container that exits at its first start has no broker.
-      if (advice?.mistakes.some(({ kind }) => kind === 'exit') && format !== 'json') printAdvice(printer, advice);
+      if (advice?.mistakes.some(({ kind }) => kind === 'exit') && format !== 'json')
+        printAdvice(printer, advice, price);
       if (brokers.length === 0 && projectOf(view))
         throw new CliRefusal(
           offering('outage', ['There is no broker {0}. Start it in kafka-lab shell: docker compose up -d', id]),
@@ -67,7 +70,8 @@ export async function explainBroker(context: CliContext, id: number, { format, l
       const container = broker.container ?? null;
       const answer = { broker: id, container, listeners: bound, advertised, reach };
       const compose = advice && { compose: translatedAdvice(advice, english) };
-      return printEnvelope(context.print, 'explain', { ...answer, ...compose });
+      const notes = [...idleNotes(view, id), ...(price ? [price.warning] : [])].map(english);
+      return printEnvelope(context.print, 'explain', { ...answer, ...compose, ...(notes.length > 0 && { notes }) });
     }
     if (knowledgeOf(view))
       printer.printText(['This is a copy. Its addresses and links are not those of the real cluster.']);
@@ -91,14 +95,15 @@ export async function explainBroker(context: CliContext, id: number, { format, l
       );
     for (const { old, successor, text } of replacedBrokers(view))
       if (old.id === id || successor.id === id) printer.printText(["A broker's id has changed: {0}.", text]);
-    for (const line of [...linkProblems(view, broker), ...catchingUpNotes(view, [id])]) printer.printText(line);
+    for (const line of [...idleNotes(view, id), ...linkProblems(view, broker), ...catchingUpNotes(view, [id])])
+      printer.printText(line);
     const hasRepair = diagnosis !== undefined && diagnosis.repairs.length > 0;
     const isAbsent = diagnosis?.kind === 'absent-node';
     const untested = isAbsent && hasRepair ? [] : [...faultRepairs(view, broker)];
     for (const line of untested) printer.printText(line);
     const atRisk = partitionAtRisk(view, 'recovery');
     if (atRisk && untested.length > 0) printer.printText(lossWarning(atRisk));
-    if (advice) printAdvice(printer, advice);
+    if (advice) printAdvice(printer, advice, price);
     const hasAddressAdvice = advice?.mistakes.some(({ kind }) => kind !== 'replication');
     if (!diagnosis || hasAddressAdvice) return undefined;
     if (!hasRepair && !isAbsent) return printHowToChangeAddress(printer, view, id);
@@ -110,6 +115,17 @@ export async function explainBroker(context: CliContext, id: number, { format, l
       printer.printText(['Explain the present state: {0}', 'kafka-lab explain']);
     return undefined;
   });
+}
+
+/** Why a broker gets no load. A broker that has come back with a new id needs its old id instead. */
+function idleNotes(view: StoredCluster, id: number): readonly Phrase[] {
+  const hasReplicas = [...view.partitionsOnBroker(id)].some((page) => page.length > 0);
+  if (hasReplicas || view.topics().length === 0) return [];
+  if (replacedBrokers(view).some(({ successor }) => successor.id === id)) return [];
+  return [
+    ['Broker {0} has no replicas. Kafka moves none to it by itself.', id],
+    ['It gets some only from new topics, new partitions or a reassignment: kafka-reassign-partitions --generate'],
+  ];
 }
 
 function symptomsOf(view: StoredCluster, id: number): readonly Symptom[] {

@@ -11,6 +11,7 @@ import { clusterSymptoms } from '../diagnosis/symptoms';
 import type { ExplainOptions } from '../options';
 import { ExplainPrinter } from '../printer';
 import { adviceForMistakes, printAdvice } from '../repairs/composeFile';
+import { priceOfEdits } from '../repairs/editPrice';
 import { clusterNotes } from './clusterNotes';
 import { displacedLeaders, printDisplacedLeaders } from './displacedLeaders';
 
@@ -28,9 +29,10 @@ export async function explainCluster(context: CliContext, { format, lang }: Expl
   const printer = await ExplainPrinter.open(context, lang);
   const diagnoses = await diagnose(context, clusterSymptoms);
   const displaced = await displacedLeaders(context);
+  const advice = context.open().read(adviceForMistakes);
+  const price = format === 'json' ? undefined : await priceOfEdits(context, advice);
   context.open().read((view) => {
     const last = view.past.lastCommand(format === 'json' ? english : printer.translate);
-    const advice = adviceForMistakes(view);
     const notes = clusterNotes(view, diagnoses);
     const hasProblems = advice !== undefined || diagnoses.length + notes.length > 0;
     if (!last && (format === 'json' || !hasProblems))
@@ -49,7 +51,7 @@ export async function explainCluster(context: CliContext, { format, lang }: Expl
     }
     printer.printHeading([hasProblems ? 'What fails now:' : 'kafka-lab finds nothing that fails now.']);
     printDiagnoses(printer, diagnoses);
-    if (advice) printAdvice(printer, advice);
+    if (advice) printAdvice(printer, advice, price);
     if ((advice || diagnoses.length > 0) && notes.length > 0) printer.printHeading(['Other problems:']);
     for (const note of notes) printer.printText(note, indent);
     if (displaced) printDisplacedLeaders(printer, displaced);

@@ -1,9 +1,12 @@
+import { isSince } from '../../../../base/profiles/releases';
 import type { Phrase } from '../../../../base/text/phrase';
 import { storedMeta } from '../../../../sim/cluster/servers/describedNode';
 import type { FailedStart } from '../../../../sim/model/failedActions';
+import { addressText } from '../../../../sim/model/listeners';
 import { hasProcess } from '../../../../sim/model/liveness';
 import { allDirsOf } from '../../../../sim/model/logDirs';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { earlierIdText } from '../../../views/status/compose/idRepair';
 
 /** The failed starts after which the node has not run, oldest first. */
 export function failedStarts(view: StoredCluster): readonly FailedStart[] {
@@ -40,14 +43,52 @@ export function lastStartIfFailed(view: StoredCluster): FailedStart | undefined 
 }
 
 export function failedStartText(view: StoredCluster, failure: FailedStart): Phrase {
-  const error: Phrase = errorOf(failure) ?? ['See: kafka-lab log {0} --level ERROR', failure.nodeId];
-  const storedId = earlierId(view, failure);
-  const reason: Phrase =
-    storedId === undefined
-      ? error
-      : ['Its disk has the id {0}. To keep the records, use that id again. Kafka says: {1}', storedId, error];
+  const [storedId, quoted] = [earlierId(view, failure), loggedError(view, failure)];
+  const cause: Phrase = ['Cause: {0}.', startCause(failure)];
+  const withLog: Phrase =
+    failure.nodeId < 0 ? cause : ['{0} {1}', cause, ['See: kafka-lab log {0} --level ERROR', failure.nodeId]];
+  const reason = storedId === undefined ? (quoted ?? withLog) : earlierIdText(storedId, quoted);
   if (failure.nodeId < 0) return ['A start of a node has failed. {0}', reason];
   return ['A start of node {0} has failed. {1}', failure.nodeId, reason];
+}
+
+/** The error as the node's log has it. Kafka 2.8 has other words for a foreign directory than the stored ones. */
+function loggedError({ profile }: StoredCluster, failure: FailedStart): string | undefined {
+  return failure.reason === 'other-owner' && !isSince(profile.toolVersion, '3.0') ? undefined : errorOf(failure);
+}
+
+/** Why a start has failed, as the node's log tells it. It quotes only messages that the log has in every release. */
+export function startCause(failure: FailedStart): Phrase {
+  switch (failure.reason) {
+    case 'invalid-setting':
+    case 'wrong-storage':
+      return failure.message.replace(/\.$/, '');
+    case 'full-disk':
+      return ['its disk was full'];
+    case 'failed-dirs':
+      return ['a log directory that it needs had failed'];
+    case 'other-cluster':
+      return ['its disk belonged to another cluster'];
+    case 'other-owner':
+      return failure.storedClusterId === undefined
+        ? ['its disk belonged to broker {0}', failure.storedId]
+        : ['its disk belonged to another cluster'];
+    case 'id-taken':
+      return ['another session still had its id'];
+    case 'no-zookeeper':
+      return ['it could not reach ZooKeeper'];
+    case 'dir-locked':
+      return ['another process had locked {0}', failure.dir];
+    case 'controller-port-taken':
+      return ['another process had port {0}', failure.listener.port];
+    case 'wrong-address': {
+      const { listener, isTaken } = failure;
+      if (!listener) return ['another broker had registered its address'];
+      return isTaken
+        ? ['another process had port {0}', listener.port]
+        : ['it could not listen on {0}', addressText(listener)];
+    }
+  }
 }
 
 /** The other id that a failed process has found on its disk, unless that node runs. */

@@ -60,6 +60,8 @@ export interface ToolError extends EntryText, Translations<EntryText>, ProfileFi
   readonly says: readonly string[];
   /** The entry fits many causes. It is used only if no other entry explains the line. */
   readonly isGeneral?: boolean;
+  /** The message names no cause. If its line also has the exception, the exception's entry answers. */
+  readonly pointsToException?: boolean;
   /** A tool may print no line for this problem, so the `hints` are also tried without one. */
   readonly isOftenSilent?: boolean;
   /** Searches the cluster for the cause. What it finds is also the hint on a terminal. */

@@ -26,7 +26,8 @@ import { authorIdIn, partitionsIn, peerIn, searchedPart } from '../logLines/line
 import { relatedEvents } from '../partition/relatedEvents';
 import { adviceForMistakes } from '../repairs/composeFile';
 import type { ConfigFacts } from './configFacts';
-import type { ToolError } from './entries';
+import { readTable, type ToolError } from './entries';
+import { kafkaClassThatReads } from './readers';
 import { type SettingLevel, settingLevels } from './settingLevels';
 
 // The example commands of `kafka-lab explain` are written with this topic and this broker address.
@@ -43,15 +44,20 @@ export class ExampleCluster {
     private readonly view: StoredCluster | undefined,
     /** A drill hides its cluster. Values are then defaults, and there are no example commands. */
     readonly isHidden = false,
+    private readonly isReadByController: (setting: string) => boolean = () => false,
   ) {}
 
   /** Runs `action` with the cluster of this folder. @throws ClusterFileError if the file is not a cluster */
   static use<T>(context: CliContext, action: (cluster: ExampleCluster) => T): T {
     if (!fileSystem().exists(context.path)) return action(new ExampleCluster(profiles[defaultProfileId], undefined));
     const isHidden = currentActivity().closedViews !== undefined;
+    const isReadByController = (setting: string) =>
+      kafkaClassThatReads(readTable(context.packageFolder, 'settings'), setting)?.node === 'controller';
     return context
       .open()
-      .read((view) => action(new ExampleCluster(view.profile, isHidden ? undefined : view, isHidden)));
+      .read((view) =>
+        action(new ExampleCluster(view.profile, isHidden ? undefined : view, isHidden, isReadByController)),
+      );
   }
 
   get exists(): boolean {
@@ -62,11 +68,23 @@ export class ExampleCluster {
     return this.view?.topic(name) !== undefined;
   }
 
-  /** The value of a configuration that most brokers have, or else the controller's, or else its default. */
+  /** The controller, if it reads this setting and a broker has another value. */
+  overrulingController(name: string): ClusterNode | undefined {
+    const { view } = this;
+    const controller = view && decidingController(view);
+    if (!view || !controller) return undefined;
+    const own = this.valueOn(view, controller, name);
+    return this.brokerValues(name).some(([, value]) => value !== own) && this.isReadByController(name)
+      ? controller
+      : undefined;
+  }
+
+  /** The controller's value of a setting that it reads. Otherwise that of most brokers, the controller's or the default. */
   value(name: string): string {
     const { view } = this;
     const ofController = view ? this.valueOn(view, decidingController(view), name) : this.profile.defaults[name];
-    return this.majorityValue(name) ?? (ofController || this.defaultValue(name));
+    const ofBrokers = this.overrulingController(name) ? undefined : this.majorityValue(name);
+    return ofBrokers ?? (ofController || this.defaultValue(name));
   }
 
   /** The value that more than half of the brokers have. */
@@ -96,7 +114,7 @@ export class ExampleCluster {
   }
 
   levelsOf(facts: ConfigFacts): readonly SettingLevel[] {
-    return this.view ? settingLevels(this.view, facts) : [];
+    return this.view ? settingLevels(this.view, facts, this.overrulingController(facts.name)) : [];
   }
 
   /** Whether the controller accepts a dynamic value for a single broker. A new cluster has the ELR if it can. */

@@ -22,7 +22,9 @@ export interface SettingLevel {
   /** Brokers have some settings of topics under other names, such as log.retention.hours. */
   readonly name: string;
   readonly value: string;
-  /** The topics or the brokers that have this value at this level. */
+  /** Set for the own value of a separate controller. */
+  readonly isOfController?: true;
+  /** The topics or the nodes that have this value at this level. */
   readonly owners: string[];
   /** Those of them that use it. A broker's value applies only to topics without one of their own. */
   readonly winsFor: string[];
@@ -30,12 +32,16 @@ export interface SettingLevel {
   readonly removal?: Words | undefined;
 }
 
-type Value = Pick<SettingLevel, 'level' | 'name' | 'value'>;
+type Value = Pick<SettingLevel, 'level' | 'name' | 'value' | 'isOfController'>;
 
-/** Every level that sets a setting of topics or brokers, the strongest first. */
+/**
+ * Every level that sets a setting of topics or brokers, the strongest first.
+ * @param controller set if only its value counts
+ */
 export function settingLevels(
   view: StoredCluster,
   { name, places, standsInFor }: ConfigFacts,
+  controller?: ClusterNode,
 ): readonly SettingLevel[] {
   const ofTopics = places.find(({ scope }) => scope === 'topic');
   const topicName = ofTopics ? name : standsInFor[0];
@@ -51,10 +57,14 @@ export function settingLevels(
     const value = view.configs('topic', topic.name).get(topicName!);
     if (value !== undefined) add({ level: 'topic', name: topicName!, value }, topic.name, true);
   }
-  for (const broker of view.nodes().filter(isBroker)) {
+  for (const node of view.nodes().filter((each) => isBroker(each) || each.id === controller?.id)) {
     const topicDefault: Value = { level: 'default', name, value: ofTopics?.defaultValue ?? '' };
-    const values = brokerName === undefined ? [topicDefault] : valuesOn(view, broker, brokerName);
-    for (const [index, value] of values.entries()) add(value, String(broker.id), index === 0);
+    const values = brokerName === undefined ? [topicDefault] : valuesOn(view, node, brokerName);
+    const isRead = !controller || node.id === controller.id;
+    for (const [index, value] of values.entries()) {
+      const isOfController = !isBroker(node) && (value.level === 'broker' || value.level === 'server.properties');
+      add({ ...value, ...(isOfController && { isOfController }) }, String(node.id), isRead && index === 0);
+    }
   }
   return [...found.values()].sort((one, other) => levels.indexOf(one.level) - levels.indexOf(other.level));
 }
@@ -79,8 +89,8 @@ function valuesOn(view: StoredCluster, broker: ClusterNode, brokerName: string):
   return values.sort((one, other) => levels.indexOf(one.level) - levels.indexOf(other.level));
 }
 
-function removalOf(view: StoredCluster, { level, name }: Value, owner: string): Words | undefined {
-  if (level === 'server.properties' || level === 'default') return undefined;
+function removalOf(view: StoredCluster, { level, name, isOfController }: Value, owner: string): Words | undefined {
+  if (level === 'server.properties' || level === 'default' || isOfController) return undefined;
   const command = (...entity: Words): Words => [
     'kafka-configs',
     '--bootstrap-server',
@@ -104,8 +114,13 @@ function removalOf(view: StoredCluster, { level, name }: Value, owner: string): 
 const maxValuesOfLevel = 3;
 const indent = 2;
 
-/** Prints nothing if only Kafka's default exists. */
-export function printLevels(printer: ExplainPrinter, askedName: string, all: readonly SettingLevel[]): void {
+/** Prints nothing if only Kafka's default exists. @param controllerId set if only that node's value counts */
+export function printLevels(
+  printer: ExplainPrinter,
+  askedName: string,
+  all: readonly SettingLevel[],
+  controllerId?: number,
+): void {
   if (all.every(({ level }) => level === 'default')) return;
   printer.printHeading(['Which value wins? Each level overrides those below it:']);
   const shown: SettingLevel[] = [];
@@ -114,7 +129,7 @@ export function printLevels(printer: ExplainPrinter, askedName: string, all: rea
     for (const each of values.slice(0, maxValuesOfLevel)) {
       const value = each.name === askedName ? each.value || '""' : `${each.name}=${each.value}`;
       printer.printText(
-        ['{0}: {1} ({2})', levelText(each), value, resultText(each, all[0]!.level === 'topic')],
+        ['{0}: {1} ({2})', levelText(each), value, resultText(each, all[0]!.level === 'topic', controllerId)],
         indent,
       );
       shown.push(each);
@@ -129,7 +144,12 @@ export function printLevels(printer: ExplainPrinter, askedName: string, all: rea
   printer.printCommands(removals.map(shellText));
 }
 
-function levelText({ level, owners }: SettingLevel): Phrase {
+function levelText({ level, owners, isOfController }: SettingLevel): Phrase {
+  if (isOfController)
+    return [
+      level === 'broker' ? 'dynamic value of controller {0}' : 'server.properties of controller {0}',
+      nameList(owners),
+    ];
   switch (level) {
     case 'topic':
       return ['topic {0}', nameList(owners)];
@@ -144,8 +164,11 @@ function levelText({ level, owners }: SettingLevel): Phrase {
   }
 }
 
-function resultText({ level, owners, winsFor }: SettingLevel, hasTopicValues: boolean): Phrase {
+function resultText({ level, owners, winsFor }: SettingLevel, hasTopicValues: boolean, controllerId?: number): Phrase {
+  const isControllers = controllerId !== undefined && level !== 'topic';
+  if (isControllers && !owners.includes(String(controllerId))) return ['the controller does not read it'];
   if (winsFor.length === 0) return ['overridden'];
   const wins: Phrase = hasTopicValues && level !== 'topic' ? ['wins for other topics'] : ['wins'];
+  if (isControllers) return ['{0} on the controller', wins];
   return winsFor.length < owners.length ? ['{0} on broker {1}', wins, nameList(winsFor)] : wins;
 }

@@ -72,15 +72,16 @@ function nodePage(question: Question): (SettingPage & { readonly texts: SettingT
   const { effect: _, ...meaningData } = texts;
   const here = clusterValue(facts, cluster);
   const levels = here === undefined ? [] : cluster.levelsOf(facts);
+  const controllerId = cluster.overrulingController(name)?.id;
   return {
     texts,
     // `here` is the setting's value in the user's cluster.
     data: {
-      config: { ...facts, ...meaningData, here, ...valuesInUse(facts, cluster), reader, levels },
+      config: { ...facts, ...meaningData, here, ...valuesInUse(facts, cluster), reader, levels, controllerId },
     },
     print: (printer) => {
       printSetting(printer, name, texts, configRows(printer, facts, cluster, reader));
-      printLevels(printer, name, levels);
+      printLevels(printer, name, levels, controllerId);
     },
   };
 }

@@ -1,5 +1,5 @@
 import { translationOf, translatorFor } from '../../../../base/text/language';
-import { joinPhrases, type Phrase } from '../../../../base/text/phrase';
+import { joinPhrases, nodePhrase, type Phrase } from '../../../../base/text/phrase';
 import { nameList } from '../../../views/status/effects';
 import type { ExplainPrinter, Row } from '../printer';
 import type { ConfigFacts, Scope, UpdateMode } from './configFacts';
@@ -66,6 +66,7 @@ export function printTerm(
 export function clusterValue({ name, places }: ConfigFacts, cluster: ExampleCluster): string | undefined {
   const isShown = places.some(({ scope, type }) => (scope === 'broker' || scope === 'topic') && type !== 'PASSWORD');
   if (!isShown || cluster.isHidden) return undefined;
+  if (cluster.overrulingController(name)) return cluster.value(name);
   return cluster.majorityValue(name) ?? cluster.brokerValues(name)[0]?.[1] ?? cluster.value(name);
 }
 
@@ -84,6 +85,9 @@ export function valuesInUse(facts: ConfigFacts, cluster: ExampleCluster) {
   const topics = others(topicSetting ? cluster.topicValues(topicSetting) : [], brokers.length > 0 ? undefined : usual);
   return { brokers, topicSetting, topics };
 }
+
+/** A broker reads these itself when it creates a topic for a client. */
+const sizesOfNewTopics = ['default.replication.factor', 'num.partitions'];
 
 const scopeTexts = {
   topic: 'a topic',
@@ -122,9 +126,18 @@ export function configRows(
   const owners = cluster.brokerValues(name).flatMap(([id, own]) => (own === value ? id : []));
   const shared: Phrase = topics.length > 0 ? ["{0} (the brokers' value)", usual] : usual;
   const isShared = owners.length === 0 || cluster.majorityValue(name) !== undefined;
+  const controller = cluster.overrulingController(name);
+  const ofBrokers: Phrase = isShared ? shared : ['{0} on broker {1}', usual, nameList(owners)];
   const here: readonly Phrase[] = [
-    isShared ? shared : ['{0} on broker {1}', usual, nameList(owners)],
-    ...brokers.map((each): Phrase => ['{0} on broker {1}', valueText(each.value), nameList(each.names)]),
+    controller
+      ? ['{0} on {1}, which decides as the controller', usual, nodePhrase(controller.role, controller.id)]
+      : ofBrokers,
+    ...brokers.map((each): Phrase => {
+      const text: Phrase = ['{0} on broker {1}', valueText(each.value), nameList(each.names)];
+      return controller && sizesOfNewTopics.includes(name)
+        ? ['{0}, only for topics that are created automatically', text]
+        : text;
+    }),
     ...topics.map((each): Phrase => ['{0} for topic {1}', `${topicSetting}=${each.value}`, nameList(each.names)]),
   ];
   for (const text of value === undefined ? [] : here) rows.push({ label: ['Here'], text, isPlainText: true });

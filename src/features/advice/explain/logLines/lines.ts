@@ -18,6 +18,8 @@ import { ExampleCluster } from '../glossary/exampleCluster';
 import type { ExplainOptions } from '../options';
 import { ExplainPrinter } from '../printer';
 import { printAdvice } from '../repairs/composeFile';
+import { priceOfEdits } from '../repairs/editPrice';
+import { searchedPart } from './lineSubjects';
 
 /** Columns of kafka-consumer-groups --describe, whose rows have no labels. */
 const groupColumns = [
@@ -80,8 +82,26 @@ function specific<Entry extends Pick<LogSubject, 'isGeneral'>>(entries: readonly
   return entries.filter(({ isGeneral }) => !isGeneral);
 }
 
+type LineEntry = LogSubject | ToolError;
+
 /** The entry of logs.yaml or errors.yaml for a line. `packageFolder` is the folder of the kafka-lab package. */
-export function entryFor(packageFolder: string, line: string): LogSubject | ToolError | undefined {
+export function entryFor(packageFolder: string, line: string): LineEntry | undefined {
+  return entriesFor(packageFolder, line)[0];
+}
+
+/** The entry that answers a line, and then that of the line's exception, if it says something else. */
+function entriesFor(packageFolder: string, line: string): readonly LineEntry[] {
+  const own = firstMatch(packageFolder, line);
+  const start = searchedPart(line).search(/(?<![\w.$])(?:[a-z]\w*\.)+[A-Z][\w$]*(?:Exception|Error)\b/);
+  const quoted = start > 0 ? firstMatch(packageFolder, line.slice(start)) : undefined;
+  if (!own) return quoted ? [quoted] : [];
+  if (!quoted || quoted.pointsToException || quoted.title === own.title) return [own];
+  if (quoted.isGeneral) return own.pointsToException ? [own, quoted] : [own];
+  if (!own.pointsToException && !own.isGeneral) return [own, quoted];
+  return [quoted.finds || !own.finds ? quoted : { ...quoted, finds: own.finds }];
+}
+
+function firstMatch(packageFolder: string, line: string): LineEntry | undefined {
   const [logs, errors] = [readIndex(packageFolder, 'logs'), readIndex(packageFolder, 'errors')];
   const code = protocolErrorIn(line);
   // A line may have only the message of a protocol error. The entries list its name or its Java exception.
@@ -172,7 +192,7 @@ export async function explainLine(
   { format, lang = userLanguage(context) }: ExplainOptions,
 ): Promise<string | undefined> {
   const printer = await ExplainPrinter.open(context, lang);
-  const entry = entryFor(context.packageFolder, line);
+  const [entry, ofException] = entriesFor(context.packageFolder, line);
   const code = entry ? undefined : protocolErrorIn(line);
   const foundFields = entry || code ? [] : fieldsIn(readTable(context.packageFolder, 'fields'), line);
   if (code) {
@@ -181,7 +201,7 @@ export async function explainLine(
     if (format === 'json') printEnvelope(context.print, 'explain', { error: { title: code, text: message, way: [] } });
     else {
       printer.printHeading(code);
-      printer.printText(["Kafka's message: {0}", message]);
+      printer.printText(['Its default message in Kafka 4.4: {0}', message]);
       printer.printText(['Java clients throw {0}. Its number in the protocol is {1}.', exception, errorCodes[code]]);
     }
     return undefined;
@@ -190,22 +210,30 @@ export async function explainLine(
     return printer.translate([
       'kafka-lab does not know this line. Paste a line of --describe output, or an error message of a tool',
     ]);
-  const finding = ExampleCluster.use(context, (cluster) => cluster.finding(entry ?? { finds: 'partition' }, line));
+  const finding = ExampleCluster.use(
+    context,
+    (cluster) =>
+      cluster.finding(entry ?? { finds: 'partition' }, line) ?? (ofException && cluster.finding(ofException, line)),
+  );
   const symptom = finding?.symptom;
   const diagnoses = symptom ? await diagnose(context, () => [symptom]) : [];
   const other = ExampleCluster.use(context, (cluster) => cluster.otherSymptom(line, finding));
   const otherDiagnoses = other ? await diagnose(context, () => [other]) : [];
+  const advice =
+    entry && ExampleCluster.use(context, (cluster) => fileAdviceFor(cluster, entry, [...diagnoses, ...otherDiagnoses]));
+  const price = format === 'json' ? undefined : await priceOfEdits(context, advice);
   return ExampleCluster.use(context, (cluster) => {
     if (entry) {
       const { title, text } = translationOf(entry, lang) ?? entry;
       const way = finding ? [finding.command] : cluster.wayOut(entry, line);
       const events = finding ? [] : cluster.relatedEvents(entry, line, format === 'json' ? english : printer.translate);
       const findings = finding?.sentences.map((sentence) => printer.translate(sentence));
-      const advice = fileAdviceFor(cluster, entry, [...diagnoses, ...otherDiagnoses]);
+      const exception = ofException && (translationOf(ofException, lang) ?? ofException);
       const { isGeneral } = entry;
       if (format === 'json')
         printEnvelope(context.print, 'explain', {
           error: { title, text, way: nodeRepair(diagnoses) ?? way, isGeneral, findings },
+          ...(exception && { exception: { title: exception.title, text: exception.text } }),
           ...(events.length > 0 && { events }),
           ...(symptom && { diagnoses: inEnglish(diagnoses) }),
           ...(other && { otherDiagnoses: inEnglish(otherDiagnoses) }),
@@ -226,11 +254,15 @@ export async function explainLine(
         for (const event of events) printer.printEvent(event);
         if (other) printer.printHeading(['This also fails now. It may not be the cause of the line:']);
         printDiagnoses(printer, otherDiagnoses);
-        if (advice) printAdvice(printer, advice);
+        if (advice) printAdvice(printer, advice, price);
         if (findings || advice || other || events.length > 0) printer.printHeading(['In general:']);
         if (isGeneral && !symptom)
           printer.printMarkdown(['Only a general rule matches this line, so the exact cause is unknown.']);
         printer.printMarkdown(text);
+        if (exception) {
+          printer.printHeading(['The exception in the line: {0}', exception.title]);
+          printer.printMarkdown(exception.text);
+        }
         if (way.length > 0) printer.printHeading([cluster.exists ? 'Look at it:' : 'Look at it on your cluster:']);
         printer.printCommands(way);
       }

@@ -1,8 +1,10 @@
+import { shellText } from '../../../../base/text/shell';
 import { projectOf } from '../../../../sim/model/containers';
 import type { ClusterView } from '../../../../sim/model/turn';
 import { type ComposeAdvice, composeAdvice } from '../../../views/status/compose/advice';
 import { mistakeTexts, remarkTexts, repairLines } from '../../../views/status/compose/adviceText';
 import type { ExplainPrinter } from '../printer';
+import type { EditPrice } from './editPrice';
 
 /** The advice that `status` prints. Undefined if the cluster has no compose file, or the file has no mistake. */
 export function adviceForMistakes(view: ClusterView): ComposeAdvice | undefined {
@@ -19,9 +21,23 @@ export function adviceForAllClients(view: ClusterView): ComposeAdvice | undefine
   return composeAdvice(view, project, { host: true, containers: true });
 }
 
-/** Prints the mistakes with their lines, the edits, and the notes. */
-export function printAdvice(printer: ExplainPrinter, advice: ComposeAdvice): void {
+/** Prints the mistakes with their lines, the price of the edits, the edits, and the notes. */
+export function printAdvice(printer: ExplainPrinter, advice: ComposeAdvice, price: EditPrice | undefined): void {
   for (const text of mistakeTexts(advice)) printer.printText(text);
+  if (price) printPrice(printer, price);
   for (const line of repairLines(advice, printer.translate)) printer.printWholeLine(line);
   for (const text of remarkTexts(advice)) printer.printText(text);
+}
+
+function printPrice(printer: ExplainPrinter, { warning, restarts }: EditPrice): void {
+  printer.printText(warning);
+  if (restarts) {
+    printer.printText([
+      'To keep the records, change the settings in the present containers instead (tested on a copy):',
+    ]);
+    printer.printCommands(restarts.map(shellText));
+  } else
+    printer.printText([
+      'To keep the records, save them with kafka-console-consumer first, and write them again afterwards.',
+    ]);
 }

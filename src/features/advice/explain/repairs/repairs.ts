@@ -1,39 +1,36 @@
 import { groupBy } from '../../../../base/protocol/perTopic';
 import type { Phrase } from '../../../../base/text/phrase';
 import { dirsWithFault } from '../../../../sim/cluster/fullDisks';
-import { addNodeProblem, nextBrokerId } from '../../../../sim/cluster/membership';
-import { reassignmentZnode } from '../../../../sim/cluster/zookeeper/reassignmentZnode';
 import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
-import { type ClusterNode, type Partition, targetReplicas } from '../../../../sim/model/cluster';
-import { addressText } from '../../../../sim/model/listeners';
-import {
-  hasProcess,
-  isBroker,
-  isConsideredAlive,
-  isController,
-  servingBrokerIds,
-} from '../../../../sim/model/liveness';
+import type { ClusterNode, Partition } from '../../../../sim/model/cluster';
+import { hasProcess, isBroker, isConsideredAlive, isController } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../sim/model/topicNames';
 import type { ClusterView } from '../../../../sim/model/turn';
-import { brokersPhrase } from '../../../../sim/story/basicEvents';
 import { suggestedServer } from '../../../common/command/suggestedServer';
 import { creationSettings, fittingSettings } from '../../../views/status/internalTopics';
 import type { OffsetProblem } from '../../../views/status/offsetProblems';
 import { unreachableBroker } from '../cluster/broker';
-import { goneReplicas } from '../diagnosis/goneBrokers';
 import type { Symptom } from '../diagnosis/symptoms';
 import { type TrialStep, type Words, writePlan } from '../diagnosis/trials';
 import type { NewLeader } from '../partition/newLeader';
-import { addressForElection, electionCommand } from '../partition/nextLeader';
 import type { Price } from './damage';
+import {
+  additions,
+  countedReplicas,
+  maxAdditions,
+  moreReplicas,
+  planFile,
+  replicaReplacement,
+  serverOptions,
+  underMinimumLike,
+} from './reassignmentPlans';
 import { type CommandStep, commandStep, commandsOf, stepsThatStart } from './repairSteps';
+
+export { planFile, replicaReplacement };
 
 /** Waits until the sessions of dead brokers have expired. */
 export const settleCommand: Words = ['kafka-lab', 'settle'];
-
-/** The file from which a reassignment reads its plan. */
-export const planFile = 'plan.json';
 
 /** A way to end a symptom. `--format json` prints these fields. */
 export interface Repair {
@@ -88,23 +85,13 @@ export function* repairsBesidesRestoring(
       };
   }
   if (kind !== 'no-writes' || !partition || partition.isr.length >= effectiveMinIsr(view, partition)) return;
-  const { replicas, isr, leader } = partition;
-  const minIsr = effectiveMinIsr(view, partition);
-  const hasFewReplicas = replicas.length < minIsr;
-  const size = hasFewReplicas ? replicas.length : isr.length;
-  const spare = [...servingBrokerIds(view)].filter((id) => !replicas.includes(id));
-  const missing = hasFewReplicas ? Math.max(0, minIsr - size - spare.length) : 0;
-  const newIds = additions(missing).map((_, index) => nextBrokerId(view) + index);
-  // One replica more than the minimum lets a broker restart.
-  const added = [...spare.slice(0, minIsr - size + 1), ...newIds];
-  if (added.length > 0 && missing < maxAdditions)
-    yield {
-      kind: 'more-replicas',
-      text: ['Add replicas with a reassignment. Other partitions of the topic may need them too.'],
-      commands: [...additions(missing), moveCommand(view, partition)],
-      plan: planFor(partition, [...replicas, ...added]),
-      isSafe: true,
-    };
+  const { leader } = partition;
+  const alike = underMinimumLike(view, partition);
+  const growth = moreReplicas(view, alike);
+  if (growth) yield growth;
+  // A weaker setting is offered only for the topic that the user has asked about.
+  const ofTopic = alike.filter((each) => each.topic === partition.topic);
+  const size = Math.min(...ofTopic.map((each) => countedReplicas(view, each)));
   const lowering = alterTopic(view, partition, '--add-config', `min.insync.replicas=${size}`);
   yield { kind: 'lower-min-isr', text: ['Lower min.insync.replicas.'], commands: [lowering], isSafe: false };
   const misleadsProducers = ({ id, process }: ClusterNode) =>
@@ -113,62 +100,6 @@ export function* repairsBesidesRestoring(
   if (isInternalTopic(partition.topic) || brokers.some(misleadsProducers)) return;
   if (unreachableBroker(view, leader).length === 0)
     yield { kind: 'acks-1', text: ['Write with acks=1.'], commands: [], isSafe: false };
-}
-
-const maxAdditions = 5;
-
-const additions = (count: number): readonly Words[] =>
-  Array.from({ length: count }, () => ['kafka-lab', 'broker', 'add']);
-
-/** A running broker, if possible the leader. */
-const contactFor = (view: StoredCluster, { leader }: Partition): number =>
-  view.node(leader)?.process === 'running' ? leader : ([...servingBrokerIds(view)][0] ?? leader);
-
-const planFor = ({ topic, partition }: Partition, replicas: readonly number[]): string =>
-  JSON.stringify({ version: 1, partitions: [{ topic, partition, replicas }] });
-
-const isAnyMoving = (view: StoredCluster): boolean => [...view.reassigningPartitions()].some((page) => page.length > 0);
-
-function moveCommand(view: StoredCluster, partition: Partition, isAdditional = isAnyMoving(view)): Words {
-  const options = ['--execute', ...(isAdditional ? ['--additional'] : []), '--reassignment-json-file', planFile];
-  return ['kafka-reassign-partitions', ...serverOptions(view, contactFor(view, partition)), ...options];
-}
-
-/** The new replicas have no leader to copy from, so one is elected. The second request then ends the move. */
-function moveWithoutLeader(view: StoredCluster, partition: Partition, plan: string): readonly Words[] {
-  // Brokers do not know a partition that has never had a leader, so the tool cannot find it.
-  const start =
-    partition.leaderEpoch < 0
-      ? ['zookeeper-shell', 'localhost:2181', 'create', reassignmentZnode, plan]
-      : moveCommand(view, partition);
-  const election = electionCommand(addressForElection(view, contactFor(view, partition)), partition, 'UNCLEAN');
-  return [start, election, moveCommand(view, partition, true)];
-}
-
-/** Moves the replicas of brokers that are gone. Undefined if there are none, or if another replica must lead first. */
-export function replicaReplacement(view: StoredCluster, partition: Partition): Repair | undefined {
-  const [gone, wanted] = [goneReplicas(view, partition), targetReplicas(partition)];
-  const isLed = hasActiveLeader(view, partition);
-  const areAllGone = partition.replicas.every((id) => gone.includes(id) || partition.addingReplicas.includes(id));
-  if (!(isLed ? wanted.some((id) => gone.includes(id)) : areAllGone)) return undefined;
-  const spare = [...servingBrokerIds(view)].filter((id) => !wanted.includes(id));
-  const lacking = Math.max(0, wanted.filter((id) => gone.includes(id)).length - spare.length);
-  const newCount = addNodeProblem(view) || lacking >= maxAdditions ? 0 : lacking;
-  const free = [...spare, ...additions(newCount).map((_, index) => nextBrokerId(view) + index)];
-  const replicas = wanted.flatMap((id) => (gone.includes(id) ? (free.shift() ?? []) : id));
-  const plan = planFor(partition, replicas);
-  const move = isLed ? [moveCommand(view, partition)] : moveWithoutLeader(view, partition, plan);
-  const isSafe = replicas.length === wanted.length;
-  const sentence = isSafe
-    ? 'Replace {0} with a reassignment. Other partitions may need that too.'
-    : 'Remove {0} with a reassignment, which lowers the replication factor.';
-  return {
-    kind: isSafe ? 'replace-replicas' : 'fewer-replicas',
-    text: [sentence, brokersPhrase(gone)],
-    commands: [...additions(newCount), ...move],
-    plan,
-    isSafe,
-  };
 }
 
 export function stepsWithPlan({ commands, plan }: Pick<Repair, 'commands' | 'plan'>): readonly TrialStep[] {
@@ -194,10 +125,6 @@ function offsetReset(view: StoredCluster, problems: readonly OffsetProblem[]): R
   });
   const text: Phrase = ['Move the group to the first offset that it has not read. The missing records do not return.'];
   return { kind: 'reset-offset', text, commands, isSafe: true };
-}
-
-function serverOptions(view: StoredCluster, brokerId: number): Words {
-  return ['--bootstrap-server', addressText(addressForElection(view, brokerId))];
 }
 
 /** The command that changes the settings of a partition's topic. */

@@ -1,3 +1,4 @@
+import { isSince } from '../../../../base/profiles/releases';
 import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { basename } from '../../../../host/paths';
 import { effectiveMinIsr } from '../../../../sim/log/replication';
@@ -19,7 +20,7 @@ import { type Audience, addressEdits, addressMistakes, signsOfHostClients } from
 import { clientProblem, clientsOf, isServed, workingServers } from './clientRepair';
 import { coordinatorChanges } from './coordinatorRepair';
 import { type ContainerChange, type FileEdit, fileEdits, portEdits } from './fileEdits';
-import { changedId, earlierIdChanges } from './idRepair';
+import { changedId, earlierIdChanges, earlierIdText } from './idRepair';
 import { withFreePorts } from './portRepair';
 import { type ComposeRemark, fileNotes, hostRemarks } from './remarks';
 import { type KafkaContainer, runsBroker, TrialNetwork, withSettings } from './trialNetwork';
@@ -88,7 +89,7 @@ export function composeAdvice(view: ClusterView, project: Project, audience: Par
     file: basename(project.file),
     mistakes: placed([
       ...refusals,
-      ...containers.flatMap(exitMistakes),
+      ...containers.flatMap((each) => exitMistakes(view, each)),
       ...ports.mistakes,
       // The addresses were tested with the free ports, which the file does not have yet.
       ...addresses.mistakes.filter(({ service }) => !ports.mistakes.some((each) => each.service === service)),
@@ -159,14 +160,13 @@ function ownerOf({ service, nodeId }: Container): Pick<ComposeRemark, 'service' 
   return { service, node: nodeId };
 }
 
-function exitMistakes(container: Container): readonly ComposeRemark[] {
+function exitMistakes({ profile }: ClusterView, container: Container): readonly ComposeRemark[] {
   const { name, exit, program } = container;
   if (!exit || exit.code === 0) return [];
   const { setting } = exit;
   const storedId = changedId(container)?.stored;
-  const reason: Phrase = storedId
-    ? ['Its disk has the id {0}. To keep the records, use that id again. Kafka says: {1}', storedId, exit.reason]
-    : exit.reason;
+  const quoted = isSince(profile.toolVersion, '3.0') ? exit.reason : undefined;
+  const reason = storedId ? earlierIdText(storedId, quoted) : exit.reason;
   const origin = program.kind === 'kafka' && setting !== undefined ? program.origins[setting] : undefined;
   const line = exit.line ?? origin?.line ?? container.line;
   return [{ kind: 'exit', ...ownerOf(container), setting, line, text: ['{0} has exited: {1}', name, reason] }];

@@ -1,3 +1,4 @@
+import type { Phrase } from '../../../../base/text/phrase';
 import type { Container } from '../../../../sim/model/containers';
 import type { ContainerChange } from './fileEdits';
 import { type KafkaContainer, withSettings } from './trialNetwork';
@@ -16,6 +17,13 @@ export function changedId({
   if (!exit?.setting || !idSettings.includes(exit.setting)) return undefined;
   const configured = program.properties[exit.setting];
   return configured && Number(configured) !== nodeId ? { configured, stored: String(nodeId) } : undefined;
+}
+
+/** @param error the node's own words, if they are known for its release */
+export function earlierIdText(storedId: number | string, error: Phrase | undefined): Phrase {
+  return error === undefined
+    ? ['Its disk has the id {0}. To keep the records, use that id again.', storedId]
+    : ['Its disk has the id {0}. To keep the records, use that id again. Kafka says: {1}', storedId, error];
 }
 
 /** Gives these containers the ids of their volumes again, also in the lists of voters. Empty if no id has changed. */
