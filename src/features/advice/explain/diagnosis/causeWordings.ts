@@ -5,7 +5,7 @@ import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { commandOrReason } from '../../../../sim/story/causeText';
 import { nodeName } from '../../../common/obstacles/nodeObstacles';
 import { type Obstacle, type ObstacleTable, type Wording, worded } from '../../../common/obstacles/obstacle';
-import { failedStarts } from './failedStarts';
+import { failedStarts, startCause } from './failedStarts';
 
 const wordings: ObstacleTable<Wording> = {
   'missing-broker': 'as-is',
@@ -36,8 +36,9 @@ export function causeText(view: StoredCluster, obstacle: Obstacle): Phrase {
 }
 
 export function failedStartCause(view: StoredCluster, { nodes: [id] }: Obstacle): Phrase | undefined {
-  if (!failedStarts(view).some(({ nodeId }) => nodeId === id)) return undefined;
-  return ['{0} is not running, and its start has failed (kafka-lab log {1})', nodeName(view, id!), id!];
+  const failure = failedStarts(view).findLast(({ nodeId }) => nodeId === id);
+  if (!failure) return undefined;
+  return ['{0} could not start: {2} (kafka-lab log {1})', nodeName(view, id!), id!, startCause(failure)];
 }
 
 function stateWithCommand(view: StoredCluster, { kind, nodes: [id] }: Obstacle): Phrase {
