@@ -74,9 +74,21 @@ export const claimKinds = {
 
 /** The fields of answers that no judge reads yet. A new field gets a judge instead of an entry here. */
 const knownUnjudged = [
-  ...['lastIsr', 'explanations', 'linkWarnings', 'notes', 'effects', 'risks'].map((field) => `explain PARTITION: ${field}`),
+  ...['lastIsr', 'explanations', 'linkWarnings', 'notes', 'effects', 'risks'].map(
+    (field) => `explain PARTITION: ${field}`,
+  ),
   ...['command', 'notes', 'events'].map((field) => `explain: ${field}`),
-  ...['brokers', 'hasController', 'offline', 'belowMinIsr', 'waiting', 'interrupted', 'lostRecords', 'risks', 'unknowns'].map((field) => `rehearse lose: ${field}`),
+  ...[
+    'brokers',
+    'hasController',
+    'offline',
+    'belowMinIsr',
+    'waiting',
+    'interrupted',
+    'lostRecords',
+    'risks',
+    'unknowns',
+  ].map((field) => `rehearse lose: ${field}`),
 ];
 
 export type ClaimKind = keyof typeof claimKinds;

@@ -1,7 +1,7 @@
-import { brokersPhrase } from '../../../sim/story/basicEvents';
 import { durationPhrase, secondsPhrase } from '../../../base/text/durations';
 import type { Sentence } from '../../../base/text/korean/sentences';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
+import { brokersPhrase } from '../../../sim/story/basicEvents';
 import type { Canvas } from '../../common/command/canvas';
 import { limitedTable, sentenceLines } from './layout';
 import type { Outage } from './outages';

@@ -1,9 +1,9 @@
-import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { partitionText } from '../../../base/protocol/topicPartition';
 import type { Phrase } from '../../../base/text/phrase';
 import { throttledFetchRate } from '../../../sim/log/replicationThrottle';
 import type { Partition } from '../../../sim/model/cluster';
 import { throttledReplicasConfigs } from '../../../sim/model/knowledge';
+import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../sim/model/turn';
 
 // A throttle slows only a replica outside the ISR. How long that replica needs depends on what real producers write,

@@ -1,4 +1,3 @@
-import { unknownPartition } from '../explain/hints/unknownPartition';
 import { parseJson } from '../../../base/jvm/jackson';
 import type { JsonNode } from '../../../base/jvm/jsonNode';
 import { partitionText } from '../../../base/protocol/topicPartition';
@@ -13,6 +12,7 @@ import { leaderLog } from '../../../sim/log/read';
 import { hasActiveLeader } from '../../../sim/log/replication';
 import { findPartition } from '../../../sim/model/findPartition';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
+import { unknownPartition } from '../explain/hints/unknownPartition';
 import type { Call, OptionWithValue } from './call';
 import { certain, withGuessedObject } from './correction';
 import { nearestTopic, unknownBroker } from './names';

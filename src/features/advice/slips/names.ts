@@ -1,4 +1,3 @@
-import { unknownPartition } from '../explain/hints/unknownPartition';
 import { topicFilter } from '../../../base/jvm/topicFilter';
 import { nearestWord } from '../../../base/text/nearestWord';
 import type { Phrase } from '../../../base/text/phrase';
@@ -7,6 +6,7 @@ import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../sim/model/topicNames';
 import { storedGroups } from '../../views/status/groups';
 import { offsetProblems } from '../../views/status/offsetProblems';
+import { unknownPartition } from '../explain/hints/unknownPartition';
 import type { Call, OptionWithValue } from './call';
 import { guessed, withGuessedObject } from './correction';
 import { topicOptionOf } from './jobs';

@@ -1,4 +1,3 @@
-import { type Horizon, horizonOf, horizonText, waitOnCopy } from '../diagnosis/trialWait';
 import { partitionText } from '../../../../base/protocol/topicPartition';
 import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { timeText } from '../../../../base/text/timeText';
@@ -13,6 +12,7 @@ import type { CliContext } from '../../../common/command/context';
 import { nameList } from '../../../views/status/effects';
 import { commandLines } from '../diagnosis/diagnosisPage';
 import { allowsTrials, withTrials } from '../diagnosis/trials';
+import { type Horizon, horizonOf, horizonText, waitOnCopy } from '../diagnosis/trialWait';
 import { addressForElection, electionCommand, rebalanceRule } from '../partition/nextLeader';
 import type { ExplainPrinter } from '../printer';
 import { planFile, type Repair, stepsWithPlan } from '../repairs/repairs';

@@ -1,4 +1,3 @@
-import type { Horizon } from './trialWait';
 import { byRules } from '../../../../base/orderedRules';
 import type { Phrase } from '../../../../base/text/phrase';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
@@ -14,6 +13,7 @@ import { caseOf, type SymptomCase } from './symptomCase';
 import type { Symptom } from './symptoms';
 import { SymptomTrials } from './symptomTrials';
 import { type RunTrial, withTrials } from './trials';
+import type { Horizon } from './trialWait';
 
 // Something is a cause only if removing it on a copy removes the symptom. A repair is offered only if it works there.
 

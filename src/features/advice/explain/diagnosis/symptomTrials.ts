@@ -1,12 +1,12 @@
 import { findPartition } from '../../../../sim/model/findPartition';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
-import { type Horizon, horizonOf, waitOnCopy } from './trialWait';
 import { isReadAfterAcks1 } from '../partition/writes';
 import { type Damage, damageIn } from '../repairs/damage';
 import { trialStepsOf } from '../repairs/repairSteps';
 import type { Suspect } from './suspects';
 import type { SymptomCase } from './symptomCase';
 import type { RunTrial, TrialStep } from './trials';
+import { type Horizon, horizonOf, waitOnCopy } from './trialWait';
 
 /** How a symptom has ended on a copy. */
 export interface SymptomEnd {

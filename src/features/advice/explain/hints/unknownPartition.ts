@@ -9,4 +9,3 @@ export function unknownPartition(view: StoredCluster, name: string, partition: n
     ? ['{0} has no partition {1}. Its only partition is 0.', name, partition]
     : ['{0} has no partition {1}. Its partitions are 0 to {2}.', name, partition, count - 1];
 }
-

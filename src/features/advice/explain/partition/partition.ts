@@ -1,5 +1,3 @@
-import { type Horizon, horizonOf, waitOnCopy } from '../diagnosis/trialWait';
-import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import type { TopicPartition } from '../../../../base/protocol/topicPartition';
 import type { Phrase, Translator } from '../../../../base/text/phrase';
 import { nextExpiryMs } from '../../../../sim/cluster/nodes';
@@ -13,6 +11,7 @@ import { isHeartbeating, servingBrokerIds } from '../../../../sim/model/liveness
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { offsetsTopic } from '../../../../sim/model/topicNames';
 import { existingPartition } from '../../../../sim/operations/operation';
+import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { whyOutOfSync } from '../../../common/checks/reasons';
 import type { CliContext } from '../../../common/command/context';
 import { coordinatorEffects, type Effect, metadataOutage, moveObstacles } from '../../../views/status/effects';
@@ -27,6 +26,7 @@ import { type Diagnosis, diagnose } from '../diagnosis/diagnosis';
 import { unknownReplicaNotes } from '../diagnosis/goneBrokers';
 import { keyedWrites, killedCandidates, partitionSymptom } from '../diagnosis/symptoms';
 import { allowsTrials, type Words, withTrials } from '../diagnosis/trials';
+import { type Horizon, horizonOf, waitOnCopy } from '../diagnosis/trialWait';
 import { completeReplicas } from '../repairs/recordsAtRisk';
 import { needsNoCommand, waitForLeader } from '../repairs/solutions';
 import type { NewLeader, NextLeader } from './newLeader';

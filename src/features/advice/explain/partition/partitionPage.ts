@@ -1,4 +1,3 @@
-import { horizonText } from '../diagnosis/trialWait';
 import { partitionText } from '../../../../base/protocol/topicPartition';
 import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { shellText } from '../../../../base/text/shell';
@@ -14,6 +13,7 @@ import { deletionText } from '../cluster/topicOrigin';
 import type { Explanation } from '../diagnosis/causes';
 import type { Diagnosis } from '../diagnosis/diagnosis';
 import { printCauses, printDiagnoses, printDiagnosis, printRepairs, printSummary } from '../diagnosis/diagnosisPage';
+import { horizonText } from '../diagnosis/trialWait';
 import type { ExplainPrinter } from '../printer';
 import { electionCause, lossText, type NextLeader } from './newLeader';
 import type { DiskStatus, OfflineStatus, PartitionAnswer, PreferredReplica } from './partition';
