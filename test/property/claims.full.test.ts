@@ -25,13 +25,24 @@ const throttleOf = (rate: number) =>
   `kafka-configs ${servers} --alter --broker 1 --add-config leader.replication.throttled.rate=${rate}`;
 const throttled = '1:2:3 --config leader.replication.throttled.replicas=*';
 
-/** They have long catch-ups, and the obstacles that the short run would miss. */
+const withOtherId = `kafka-server-start -daemon plan:${[
+  'broker.id=7',
+  'zookeeper.connect=localhost:2181',
+  'listeners=PLAINTEXT://localhost:9094',
+  'log.dirs=/var/kafka/data-3',
+].join('\n')}`;
+
+/** They have long catch-ups, failed starts, and the obstacles that the short run would miss. */
 const fixedWalks = [
   fixedWalk('--profile 4.3-kraft', '2:1:3', lateStart('15m')),
   fixedWalk('--profile 3.9-zk', '2:1 --config min.insync.replicas=2', lateStart('1h')),
   fixedWalk('--profile 4.3-kraft', '1:2:3 --config min.insync.replicas=2', lateStart('45s')),
   fixedWalk('--profile 4.3-kraft', throttled, `${throttleOf(10_000_000)}, ${lateStart('45s')}`),
   fixedWalk('--profile 4.3-kraft', throttled, `${throttleOf(1)}, ${lateStart('0s')}`),
+  fixedWalk('--profile 4.3-kraft', '1:2:3', 'broker stop 1 2 3, broker start 1 2 3 --broker-config num.partitions=2'),
+  fixedWalk('--profile 2.8-zk', '1:2', `broker stop 3, ${withOtherId}`),
+  fixedWalk('--profile 3.9-zk', '1:2', `broker stop 3, ${withOtherId}`),
+  fixedWalk('--profile 4.3-kraft', '1', 'fault lose-disk 1 --dir /var/kafka/data-1, broker start 1'),
   fixedWalk('--profile 2.8-zk', '1:2:9', 'produce t a1'),
   fixedWalk(
     '--profile 4.3-kraft',

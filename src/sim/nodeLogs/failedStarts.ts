@@ -1,4 +1,5 @@
 import { logFacts } from '../../base/profiles/logFacts';
+import type { Profile } from '../../base/profiles/profile';
 import type { FailedStart } from '../model/failedActions';
 import type { Listener } from '../model/listeners';
 import { reportedDir } from '../model/logDirs';
@@ -120,16 +121,23 @@ function logFullDisk(cluster: LoggedCluster, node: LoggedNode): void {
 function logWrongAddress(
   cluster: LoggedCluster,
   node: LoggedNode,
-  { listener, isTaken, conflict }: FailedStart & { readonly reason: 'wrong-address' },
+  failure: FailedStart & { readonly reason: 'wrong-address' },
 ): void {
   logStartUntilLogLoading(cluster, node);
   loadLogs(cluster, node);
-  const cannotListen =
-    listener !== undefined && (!conflict || logFacts[cluster.view.profile.toolVersion].opensPortEarly);
-  if (!cannotListen) return logAbortedStart(cluster, node, { conflict });
-  const values = { ...listener, host: listener.host || '0.0.0.0', isTaken, cannotListen };
+  const listener = unopenedListener(cluster.view.profile, failure);
+  if (!listener) return logAbortedStart(cluster, node, { conflict: failure.conflict });
+  const values = { ...listener, host: listener.host || '0.0.0.0', isTaken: failure.isTaken, cannotListen: true };
   cluster.write(node, 'cannot-listen', values);
   logAbortedStart(cluster, node, values);
+}
+
+/** The listener at which the start fails. Undefined if the broker meets the conflict of its address first. */
+export function unopenedListener(
+  { toolVersion }: Profile,
+  { listener, conflict }: FailedStart & { readonly reason: 'wrong-address' },
+): Listener | undefined {
+  return !conflict || logFacts[toolVersion].opensPortEarly ? listener : undefined;
 }
 
 /** A KRaft broker gives up if it cannot register. The simulated start takes no time, so it logs only one attempt. */

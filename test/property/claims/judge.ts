@@ -19,11 +19,12 @@ import { Probe } from './probe';
 import { judgeCommittedRecords, judgeDisks, judgeHolders, judgeLossCounts, judgeRetention } from './recordClaims';
 import { judgeRestart } from './restartClaims';
 import { judgeCompaction, judgeInternalRepairs, judgeRisks, judgeSettings } from './slowClaims';
+import { judgeFailedStarts, judgeNewTopic } from './startClaims';
 import type { Verdicts } from './verdicts';
 import type { Walk } from './walks';
 import { judgeIsrReasons, judgeMove, judgeWrite, judgeWriteRecovery } from './writeClaims';
 
-const clusterJudges = [judgeTexts, judgeSessions, judgeEffects, judgeLags];
+const clusterJudges = [judgeTexts, judgeSessions, judgeEffects, judgeLags, judgeFailedStarts, judgeNewTopic];
 const partitionJudges = [
   ...[judgeNextLeader, judgePreferredElection, judgeFixes, judgeBestFix, judgeCompleteReplica, judgeLeaderReason],
   ...[judgeCauses, judgeSymptomEnds, judgeRepairs, judgeClusterPage, judgeRehearsal, judgeRestart],

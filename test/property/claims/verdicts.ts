@@ -42,6 +42,11 @@ export const claimKinds = {
   'preferred leaders return as predicted': 'common',
   'a rehearsed restart is harmless now, or names its wait': 'common',
   'a blamed throttle adds time': 'rare',
+  // startClaims.ts
+  'a failed start has a cause': 'common',
+  "a quotation is in the node's log": 'common',
+  'a whole line gets the answer of its exception': 'common',
+  'a new topic has the shown size': 'common',
   // writeClaims.ts
   'a write succeeds': 'common',
   'a write fails': 'common',

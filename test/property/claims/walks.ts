@@ -134,7 +134,13 @@ class Steps {
       [4, () => lab('fault power-off', ids)],
       [6, () => lab(dice.one('broker start', 'broker start', 'broker start', 'fault resume'), id)],
       [1, () => lab('broker start --no-wait', id)],
-      [2, () => [lab('broker stop', id), lab('broker start', id, '--broker-config broker.rack=r3')]],
+      [
+        2,
+        () => [
+          lab('broker stop', id),
+          lab('broker start', id, '--broker-config broker.rack=r3 --broker-config num.partitions=2'),
+        ],
+      ],
       [2, () => [lab('broker stop', id), lab('fault lose-disk', id)]],
       [3, () => lab('fault cut', id, dice.one('', '2', '3', '1 --outgoing', layout.sessionPeer, 'clients'))],
       [2, () => lab(dice.one('fault slow-follower', 'fault slow-follower', 'fault fill-disk'), id)],

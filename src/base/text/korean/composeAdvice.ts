@@ -53,6 +53,7 @@ export const composeAdviceSentences = {
   'Unknown: {0}': '알 수 없음: {0}',
   '{0} has no mistake that kafka-lab knows.': '{0}에는 kafka-lab이 아는 실수가 없습니다.',
   'Warning: {0} {1}': '경고: {0} {1}',
+  'To keep the records, see: kafka-lab explain': '레코드를 보존하는 방법: kafka-lab explain',
   'The repair below deletes all topics: {0}.': '아래 방법으로 고치면 모든 토픽이 삭제됩니다: {0}.',
   'The repair below can lose records.': '아래 방법으로 고치면 레코드가 유실될 수 있습니다.',
   'On a copy, the repair below loses {0}.': '복사본에서 아래 방법을 시험하니 {0}{이/가} 유실되었습니다.',

@@ -13,6 +13,7 @@ import { usesWindowsShell } from '../../common/command/shownCommands';
 import type { BrokerOverview } from './brokers';
 import { catchUpTexts } from './catchingUp';
 import { mistakeTexts, remarkTexts, repairLines } from './compose/adviceText';
+import { emptyingText } from './compose/editedContainers';
 import type { Effect } from './effects';
 import { eventLines } from './events';
 import { type GroupOverview, lagPhrase } from './groups';
@@ -60,6 +61,15 @@ export function* summaryLines(overview: ClusterOverview, canvas: Canvas, advice:
     ...(advice.risks ?? []).slice(0, maxRisks).map(({ text }) => paint.warning(translate(['Risk: {0}', text]))),
   ];
   for (const text of header) yield* columns === undefined ? [text] : wrapWords(text, columns);
+  const emptied = keepsOldText(canvas) ? undefined : overview.compose?.emptiedContainers;
+  if (emptied) {
+    const warning = translate([
+      'Warning: {0} {1}',
+      emptyingText(emptied),
+      ['To keep the records, see: kafka-lab explain'],
+    ]);
+    yield* columns === undefined ? [paint.warning(warning)] : wrapWords(paint.warning(warning), columns);
+  }
   if (overview.compose) yield* repairLines(overview.compose, translate);
   for (const text of overview.compose ? remarkTexts(overview.compose, !keepsOldText(canvas)).map(translate) : [])
     yield* columns === undefined ? [text] : wrapWords(text, columns);

@@ -62,6 +62,18 @@ test.each([
   expect([page.includes('Stored node id'), log.includes('Stored node id')]).toEqual([isQuoted, isQuoted]);
 });
 
+test.each([
+  ['2.8-zk', 'another process had port 9092', 'Address already in use'],
+  ['3.9-zk', 'another broker had registered its address', 'already registered by broker 1'],
+])('the cause of a failed start is the first one in its log: %s', async (profile, cause, logged) => {
+  const lab = await labAfter(`kafka-lab init --seed 7 --profile ${profile}`, 'kafka-lab broker stop 3');
+  const settings = await lab.ok('kafka-lab broker config 3');
+  writeFileSync(join(lab.home, 'other.properties'), settings.replaceAll(':9094', ':9092'));
+  await lab.expectExit(1, 'kafka-server-start other.properties');
+  expect(oneLine(await lab.ok('kafka-lab explain'))).toContain(`Cause: ${cause}.`);
+  expect(await lab.ok('kafka-lab log 3')).toContain(logged);
+});
+
 test('a failed start names its cause, and first the repair that keeps the records', async () => {
   const lab = await labAfter(
     'kafka-lab init --seed 7',

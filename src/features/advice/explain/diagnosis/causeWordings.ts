@@ -38,7 +38,7 @@ export function causeText(view: StoredCluster, obstacle: Obstacle): Phrase {
 export function failedStartCause(view: StoredCluster, { nodes: [id] }: Obstacle): Phrase | undefined {
   const failure = failedStarts(view).findLast(({ nodeId }) => nodeId === id);
   if (!failure) return undefined;
-  return ['{0} could not start: {2} (kafka-lab log {1})', nodeName(view, id!), id!, startCause(failure)];
+  return ['{0} could not start: {2} (kafka-lab log {1})', nodeName(view, id!), id!, startCause(view, failure)];
 }
 
 function stateWithCommand(view: StoredCluster, { kind, nodes: [id] }: Obstacle): Phrase {

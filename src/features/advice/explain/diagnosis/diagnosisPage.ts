@@ -7,6 +7,7 @@ import { lossText, outcomeText } from '../partition/newLeader';
 import type { ExplainPrinter } from '../printer';
 import { planFile, type Repair } from '../repairs/repairs';
 import type { Diagnosis } from './diagnosis';
+import { horizonText } from './trialWait';
 
 const indent = 2;
 
@@ -16,7 +17,7 @@ export function printDiagnosis(
   diagnosis: Diagnosis,
   linesAbove: readonly Phrase[] = [],
 ): void {
-  const { endsAtMs, lastsBecause = [], next, repairs } = diagnosis;
+  const { endsAtMs, lookedUntilMs, lastsBecause = [], next, repairs } = diagnosis;
   printCauses(printer, diagnosis, linesAbove);
   for (const reason of lastsBecause) printer.printText(reason, indent);
   if (next)
@@ -31,6 +32,7 @@ export function printDiagnosis(
       ],
       indent,
     );
+  else if (lookedUntilMs) printer.printText(horizonText(lookedUntilMs), indent);
   if (next && next.lost.length > 0) printer.printText(lossText(next.lost, topicOf(diagnosis)), indent);
   printRepairs(printer, diagnosis, indent);
 }

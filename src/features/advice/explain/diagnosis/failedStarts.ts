@@ -1,4 +1,3 @@
-import { isSince } from '../../../../base/profiles/releases';
 import type { Phrase } from '../../../../base/text/phrase';
 import { storedMeta } from '../../../../sim/cluster/servers/describedNode';
 import type { FailedStart } from '../../../../sim/model/failedActions';
@@ -6,7 +5,8 @@ import { addressText } from '../../../../sim/model/listeners';
 import { hasProcess } from '../../../../sim/model/liveness';
 import { allDirsOf } from '../../../../sim/model/logDirs';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
-import { earlierIdText } from '../../../views/status/compose/idRepair';
+import { unopenedListener } from '../../../../sim/nodeLogs/failedStarts';
+import { earlierIdText, logsStoredOwnerError } from '../../../views/status/compose/idRepair';
 
 /** The failed starts after which the node has not run, oldest first. */
 export function failedStarts(view: StoredCluster): readonly FailedStart[] {
@@ -44,7 +44,7 @@ export function lastStartIfFailed(view: StoredCluster): FailedStart | undefined 
 
 export function failedStartText(view: StoredCluster, failure: FailedStart): Phrase {
   const [storedId, quoted] = [earlierId(view, failure), loggedError(view, failure)];
-  const cause: Phrase = ['Cause: {0}.', startCause(failure)];
+  const cause: Phrase = ['Cause: {0}.', startCause(view, failure)];
   const withLog: Phrase =
     failure.nodeId < 0 ? cause : ['{0} {1}', cause, ['See: kafka-lab log {0} --level ERROR', failure.nodeId]];
   const reason = storedId === undefined ? (quoted ?? withLog) : earlierIdText(storedId, quoted);
@@ -52,13 +52,14 @@ export function failedStartText(view: StoredCluster, failure: FailedStart): Phra
   return ['A start of node {0} has failed. {1}', failure.nodeId, reason];
 }
 
-/** The error as the node's log has it. Kafka 2.8 has other words for a foreign directory than the stored ones. */
+/** The error as the node's log has it, unless that is only a code. */
 function loggedError({ profile }: StoredCluster, failure: FailedStart): string | undefined {
-  return failure.reason === 'other-owner' && !isSince(profile.toolVersion, '3.0') ? undefined : errorOf(failure);
+  if (failure.reason === 'other-owner' && !logsStoredOwnerError(profile)) return undefined;
+  return failure.reason === 'other-cluster' ? undefined : errorOf(failure);
 }
 
 /** Why a start has failed, as the node's log tells it. It quotes only messages that the log has in every release. */
-export function startCause(failure: FailedStart): Phrase {
+export function startCause({ profile }: StoredCluster, failure: FailedStart): Phrase {
   switch (failure.reason) {
     case 'invalid-setting':
     case 'wrong-storage':
@@ -82,9 +83,9 @@ export function startCause(failure: FailedStart): Phrase {
     case 'controller-port-taken':
       return ['another process had port {0}', failure.listener.port];
     case 'wrong-address': {
-      const { listener, isTaken } = failure;
+      const listener = unopenedListener(profile, failure);
       if (!listener) return ['another broker had registered its address'];
-      return isTaken
+      return failure.isTaken
         ? ['another process had port {0}', listener.port]
         : ['it could not listen on {0}', addressText(listener)];
     }

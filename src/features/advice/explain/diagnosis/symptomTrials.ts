@@ -6,7 +6,7 @@ import { trialStepsOf } from '../repairs/repairSteps';
 import type { Suspect } from './suspects';
 import type { SymptomCase } from './symptomCase';
 import type { RunTrial, TrialStep } from './trials';
-import { type Horizon, horizonOf, waitOnCopy } from './trialWait';
+import { comeToRest, type Horizon, horizonOf, waitOnCopy } from './trialWait';
 
 /** How a symptom has ended on a copy. */
 export interface SymptomEnd {
@@ -64,7 +64,7 @@ export class SymptomTrials {
     const leader = partition && findPartition(copy.view, partition)?.leader;
     // The next preferred election can bring the symptom back.
     // A group's offset is not checked again, because a copy has no consumer that keeps ahead of retention.
-    if (kind !== 'group-offset') waitOnCopy(copy, () => false);
+    if (kind !== 'group-offset') comeToRest(copy);
     return copy.read((view) => (isGone() ? { atMs, leader, damage: damageIn(view) } : undefined));
   }
 }

@@ -2,18 +2,23 @@ import type { Phrase } from '../../../../base/text/phrase';
 import { timeText } from '../../../../base/text/timeText';
 import { catchUpEndMs, maxCatchUpTimeMs } from '../../../../sim/model/catchUp';
 import type { Partition } from '../../../../sim/model/cluster';
+import { controllerSetting } from '../../../../sim/model/effectiveConfig';
 import { findPartition } from '../../../../sim/model/findPartition';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../../sim/model/turn';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { obstacleKinds } from '../../../common/obstacles/obstacle';
 import { replicaObstacle } from '../../../common/obstacles/replicaObstacles';
-import { waitLimitMs } from '../partition/nextLeader';
 
 // "Never" needs a cluster that has come to rest. So a trial outlasts catch-ups and throttled copies.
 
 /** Cluster time, ms. Only a throttled copy can take longer. */
 const maxBusyMs = 2 * maxCatchUpTimeMs;
+
+/** How long (ms) a trial waits in a cluster at rest. The controller checks for leaders once in an interval. */
+function waitLimitMs(view: ClusterView): number {
+  return 2 * controllerSetting(view, 'leader.imbalance.check.interval.seconds') * 1000 + 120_000;
+}
 
 function isBusy(view: ClusterView): boolean {
   return view
@@ -32,6 +37,11 @@ export function waitOnCopy(copy: ClusterSession, isDone: () => boolean): boolean
     if (!copy.advanceUntil((view) => isDone() || !isBusy(view), Math.max(0, endMs - copy.view.nowMs))) break;
   }
   return false;
+}
+
+/** Lets all late effects happen on a copy, such as the next preferred election. */
+export function comeToRest(copy: ClusterSession): void {
+  waitOnCopy(copy, () => false);
 }
 
 export interface Horizon {

@@ -9,11 +9,6 @@ import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../../sim/model/turn';
 import { suggestedAddress } from '../../../common/command/suggestedServer';
 
-/** How long (ms of cluster time) a trial waits. The controller checks for leaders once in an interval. */
-export function waitLimitMs(view: ClusterView): number {
-  return 2 * controllerSetting(view, 'leader.imbalance.check.interval.seconds') * 1000 + 120_000;
-}
-
 /** A wait of this length (ms) is worth a repair, even if it ends by itself. */
 export const longWaitMs = 60_000;
 

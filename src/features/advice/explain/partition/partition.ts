@@ -26,7 +26,7 @@ import { type Diagnosis, diagnose } from '../diagnosis/diagnosis';
 import { unknownReplicaNotes } from '../diagnosis/goneBrokers';
 import { keyedWrites, killedCandidates, partitionSymptom } from '../diagnosis/symptoms';
 import { allowsTrials, type Words, withTrials } from '../diagnosis/trials';
-import { type Horizon, horizonOf, waitOnCopy } from '../diagnosis/trialWait';
+import { type Horizon, horizonOf } from '../diagnosis/trialWait';
 import { completeReplicas } from '../repairs/recordsAtRisk';
 import { needsNoCommand, waitForLeader } from '../repairs/solutions';
 import type { NewLeader, NextLeader } from './newLeader';
@@ -182,9 +182,8 @@ function waitForPreferred(
   partition: Partition,
   id: number,
 ): Horizon & { readonly next: NextLeader | null } {
-  if (!waitOnCopy(copy, () => findPartition(copy.view, partition)?.leader === id))
-    return { next: null, ...copy.read((view) => horizonOf(view, [partition], () => [id])) };
-  return { next: waitForLeader(copy, partition, /* before */ undefined, (leader) => leader === id) ?? null };
+  const next = waitForLeader(copy, partition, /* before */ undefined, (leader) => leader === id);
+  return next ? { next } : { next: null, ...copy.read((view) => horizonOf(view, [partition], () => [id])) };
 }
 
 function recoveryIn(diagnoses: readonly Diagnosis[], symptom: Diagnosis['kind']): { readonly recovery?: Recovery } {

@@ -1,27 +1,23 @@
 import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { atOnce } from '../../../../base/waiting';
-import { dirsAfterReplacement } from '../../../../sim/cluster/containers/volumes';
-import {
-  type Container,
-  type ContainerSpec,
-  type Project,
-  projectOf,
-  splitContainer,
-} from '../../../../sim/model/containers';
+import { type Container, type ContainerSpec, type Project, projectOf } from '../../../../sim/model/containers';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
-import { isInternalTopic } from '../../../../sim/model/topicNames';
 import { createContainers, keepsMetadata, startContainers } from '../../../../sim/operations/containers';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import type { CliContext } from '../../../common/command/context';
 import type { ComposeAdvice } from '../../../views/status/compose/advice';
-import type { FileEdit } from '../../../views/status/compose/fileEdits';
+import {
+  editedSpec,
+  editsOf,
+  emptyingText,
+  settingOf,
+  usersTopics,
+} from '../../../views/status/compose/editedContainers';
 import { nameList } from '../../../views/status/effects';
 import { allowsTrials, type TrialChange, trialCause, type Words, withTrials } from '../diagnosis/trials';
-import { waitLimitMs } from '../partition/nextLeader';
+import { comeToRest } from '../diagnosis/trialWait';
 import { type Damage, damageIn, isFree, priceOf } from './damage';
 import { restartWith } from './repairs';
-
-// `docker compose up` replaces each container whose service was edited. Only its volumes outlive that.
 
 /** What the advised edits of a compose file lose once they are applied. */
 export interface EditPrice {
@@ -35,7 +31,7 @@ export async function priceOfEdits(
   context: CliContext,
   advice: ComposeAdvice | undefined,
 ): Promise<EditPrice | undefined> {
-  const plan = advice && context.open().read((view) => planOf(view, advice.edits));
+  const plan = advice && context.open().read((view) => planOf(view, advice));
   if (!plan) return undefined;
   const { cause, lostTopics, damage, restarts } = plan;
   const warn = (loss: Phrase): Phrase => ['Warning: {0} {1}', loss, cause];
@@ -60,58 +56,23 @@ export async function priceOfEdits(
   });
 }
 
-/** Undefined if the cluster has no topic, or if volumes keep all data of the edited services. */
-function planOf(view: StoredCluster, edits: readonly FileEdit[]) {
+function planOf(view: StoredCluster, { edits, emptiedContainers }: ComposeAdvice) {
+  if (!emptiedContainers) return undefined;
   const present = projectOf(view)!;
-  const editsOf = ({ service }: Container) => edits.filter((edit) => edit.service === service);
-  const specOf = (container: Container) => editsOf(container).reduce(withEdit, splitContainer(container).spec);
-  const edited = present.containers.filter((each) => editsOf(each).length > 0);
-  const emptied = edited.filter((each) => dirsAfterReplacement(each, specOf(each)).length < each.usedDirs.length);
-  const topics = view.topics().flatMap(({ name }) => (isInternalTopic(name) ? [] : name));
-  if (emptied.length === 0 || topics.length === 0) return undefined;
-  const project = { ...present, containers: present.containers.map(specOf) };
+  const edited = present.containers.filter((each) => editsOf(each, edits).length > 0);
+  const project = { ...present, containers: present.containers.map((each) => editedSpec(each, edits)) };
   const names = edited.map(({ name }) => name);
   const canRestart =
     edits.every(({ section }) => section !== 'ports') && edited.every(({ nodeId }) => nodeId !== undefined);
   const settingsOf = (each: Container) =>
-    Object.fromEntries(editsOf(each).map((edit) => [settingOf(each, edit), edit.value]));
+    Object.fromEntries(editsOf(each, edits).map((edit) => [settingOf(each, edit), edit.value]));
   return {
     project,
     names,
-    cause: [
-      'docker compose up replaces {0}, and no volume keeps the data.',
-      nameList(emptied.map(({ name }) => name)),
-    ] as const,
-    lostTopics: keepsMetadata(present.containers, project, names) ? [] : topics,
+    cause: emptyingText(emptiedContainers),
+    lostTopics: keepsMetadata(present.containers, project, names) ? [] : usersTopics(view),
     damage: allowsTrials(view) ? damageIn(view) : undefined,
     restarts: canRestart ? edited.flatMap((each) => restartWith([each.nodeId!], settingsOf(each))) : undefined,
-  };
-}
-
-/** The setting that an edit changes, such as log.dirs for KAFKA_LOG_DIRS. */
-function settingOf({ program }: ContainerSpec, { section, name = '' }: FileEdit): string {
-  if (section === 'server.properties' || program.kind !== 'kafka') return name;
-  const known = Object.keys(program.origins).find((setting) => program.origins[setting]!.variable === name);
-  return (
-    known ??
-    name
-      .replace(/^KAFKA_(?:CFG_)?/, '')
-      .toLowerCase()
-      .replaceAll('_', '.')
-  );
-}
-
-function withEdit(spec: ContainerSpec, edit: FileEdit): ContainerSpec {
-  const { program, ports } = spec;
-  if (edit.section === 'ports') {
-    const [containerPort, hostPort] = edit.value.split(':').reverse().map(Number) as [number, number];
-    const others = ports.filter(({ line }) => edit.action === 'add' || line !== edit.line);
-    return { ...spec, ports: [...others, { hostPort, containerPort }] };
-  }
-  if (program.kind !== 'kafka') return spec;
-  return {
-    ...spec,
-    program: { ...program, properties: { ...program.properties, [settingOf(spec, edit)]: edit.value } },
   };
 }
 
@@ -123,6 +84,6 @@ function replacement(project: Project<ContainerSpec>, names: readonly string[]):
 }
 
 function damageAtRest(copy: ClusterSession): Damage {
-  copy.advance(waitLimitMs(copy.view));
+  comeToRest(copy);
   return copy.read(damageIn);
 }

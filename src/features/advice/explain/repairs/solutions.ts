@@ -10,14 +10,9 @@ import type { ClusterSession } from '../../../../storage/sessions/clusterSession
 import { causeOfLastElection } from '../../../common/checks/reasons';
 import { suggestedAddress } from '../../../common/command/suggestedServer';
 import type { RunTrial, Words } from '../diagnosis/trials';
+import { comeToRest, waitOnCopy } from '../diagnosis/trialWait';
 import { acknowledgedLosses, lossCount, type NewLeader, type NextLeader } from '../partition/newLeader';
-import {
-  addressForElection,
-  electionCommand,
-  leaderCandidates,
-  longWaitMs,
-  waitLimitMs,
-} from '../partition/nextLeader';
+import { addressForElection, electionCommand, leaderCandidates, longWaitMs } from '../partition/nextLeader';
 import { type Damage, damageIn, isFree, priceOf } from './damage';
 import { lostSince, type RecordsBefore, risksOf } from './recordsAtRisk';
 import { commandsOf } from './repairSteps';
@@ -150,7 +145,7 @@ export function waitForLeader(
   };
   const isLeaderless = () => !hasActiveLeader(session.view, findPartition(session.view, name)!);
   for (let round = 0; round < name.replicas.length; round++) {
-    if (!session.advanceUntil(hasLeader, waitLimitMs(session.view))) return undefined;
+    if (!waitOnCopy(session, hasLeader)) return undefined;
     const elected = session.read((view) => {
       const partition = findPartition(view, name)!;
       const lost = before ? lostSince(view, partition, before) : [];
@@ -192,7 +187,7 @@ export async function leaderRepairs(
   const inspect = (copy: ClusterSession) => {
     const elected = waitForLeader(copy, partition, records);
     if (!elected) return undefined;
-    copy.advance(waitLimitMs(copy.view));
+    comeToRest(copy);
     return { ...elected, price: priceOf(damageBefore, copy.read(damageIn), partition) };
   };
   const attempt = async (

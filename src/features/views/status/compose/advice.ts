@@ -1,4 +1,3 @@
-import { isSince } from '../../../../base/profiles/releases';
 import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { basename } from '../../../../host/paths';
 import { effectiveMinIsr } from '../../../../sim/log/replication';
@@ -19,8 +18,9 @@ import {
 import { type Audience, addressEdits, addressMistakes, signsOfHostClients } from './addressMistakes';
 import { clientProblem, clientsOf, isServed, workingServers } from './clientRepair';
 import { coordinatorChanges } from './coordinatorRepair';
+import { emptiedContainers } from './editedContainers';
 import { type ContainerChange, type FileEdit, fileEdits, portEdits } from './fileEdits';
-import { changedId, earlierIdChanges, earlierIdText } from './idRepair';
+import { changedId, earlierIdChanges, earlierIdText, logsStoredOwnerError } from './idRepair';
 import { withFreePorts } from './portRepair';
 import { type ComposeRemark, fileNotes, hostRemarks } from './remarks';
 import { type KafkaContainer, runsBroker, TrialNetwork, withSettings } from './trialNetwork';
@@ -33,6 +33,8 @@ export interface ComposeAdvice<Text = Phrase> {
   readonly mistakes: readonly ComposeRemark<Text>[];
   /** They repair the mistakes. The lines are those of the unchanged file. */
   readonly edits: readonly FileEdit[];
+  /** The containers whose data `docker compose up` deletes after the edits. Missing if there are none. */
+  readonly emptiedContainers?: readonly string[];
   /** These are true, but the file works for the clients for which it is written. */
   readonly notes: readonly ComposeRemark<Text>[];
   /** These depend on the user's computer. */
@@ -80,6 +82,7 @@ export function composeAdvice(view: ClusterView, project: Project, audience: Par
     ...(fileEdits(coordinators, kafkaContainers) ?? []),
   ];
   const hosts = hostRemarks(network);
+  const emptied = emptiedContainers(view, containers, edits);
   const placed = <T extends { readonly line: number }>(entries: readonly T[]) =>
     entries.map((entry) => {
       const { file, line } = placeOf(project, entry.line);
@@ -96,6 +99,7 @@ export function composeAdvice(view: ClusterView, project: Project, audience: Par
       ...replication.mistakes,
     ]),
     edits: placed(edits.sort((one, other) => one.line - other.line)),
+    ...(emptied.length > 0 && { emptiedContainers: emptied }),
     notes: placed([...addresses.notes, ...replication.notes, ...hosts.notes, ...fileNotes({ ...project, containers })]),
     unknowns: placed(hosts.unknowns),
   };
@@ -165,7 +169,7 @@ function exitMistakes({ profile }: ClusterView, container: Container): readonly 
   if (!exit || exit.code === 0) return [];
   const { setting } = exit;
   const storedId = changedId(container)?.stored;
-  const quoted = isSince(profile.toolVersion, '3.0') ? exit.reason : undefined;
+  const quoted = logsStoredOwnerError(profile) ? exit.reason : undefined;
   const reason = storedId ? earlierIdText(storedId, quoted) : exit.reason;
   const origin = program.kind === 'kafka' && setting !== undefined ? program.origins[setting] : undefined;
   const line = exit.line ?? origin?.line ?? container.line;

@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { Console } from '../../../../property/console';
+import { terminalFolder } from '../terminalFolder';
 
 const server = '--bootstrap-server localhost:9092';
 
@@ -108,6 +109,18 @@ test.each([
   expect(
     await lab.outputOf(`kafka-console-consumer ${server} --topic pay --from-beginning --max-messages 2`),
   ).toContain('a\nb\n');
+});
+
+test('status warns before its edits on a terminal, and keeps its text in a pipe', async () => {
+  const { succeed, write, data } = terminalFolder();
+  write('compose.yml', JSON.stringify({ services: { one: service(1, 'broker,controller') } }, undefined, 2));
+  await succeed('kafka-lab init --seed 7 --compose compose.yml');
+  const onTerminal = async () => oneLine((await succeed('kafka-lab status', { showsOutput: true })).out);
+  expect(await onTerminal()).not.toContain('Warning:');
+  await succeed(create('pay', '--partitions 1'));
+  expect(await onTerminal()).toMatch(/Warning: docker compose up replaces \S+one\S+ and no volume.*To repair/);
+  expect((await succeed('kafka-lab status', { isTerminal: false })).out).not.toContain('Warning:');
+  expect((await data('kafka-lab status')).compose.emptiedContainers).toHaveLength(1);
 });
 
 test('an edit of a service with a volume has no warning', async () => {
