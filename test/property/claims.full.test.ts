@@ -25,6 +25,7 @@ const throttleOf = (rate: number) =>
   `kafka-configs ${servers} --alter --broker 1 --add-config leader.replication.throttled.rate=${rate}`;
 const throttled = '1:2:3 --config leader.replication.throttled.replicas=*';
 
+const lagging = 'produce t a1 --acks 1, clock advance 1m';
 const withOtherId = `kafka-server-start -daemon plan:${[
   'broker.id=7',
   'zookeeper.connect=localhost:2181',
@@ -53,6 +54,13 @@ const fixedWalks = [
     '--profile 3.9-zk --broker-config log.dirs=/disk1/kafka-{id},/disk2/kafka-{id}',
     '1:2:3',
     'fault lose-disk 2 --dir /disk1/kafka-2, fault delay 3 1 200ms, produce t a1, clock advance 1m',
+  ),
+  fixedWalk('--profile 3.9-zk', '1:2:3', 'fault fill-disk 2, produce t a1, zookeeper stop'),
+  fixedWalk('--profile 3.9-zk --brokers 4', '2:4:3', `fault cut 1 3, broker stop 2, ${lagging}`),
+  fixedWalk(
+    '--profile 4.3-kraft',
+    '1:2:3',
+    `fault cut 1 2, fault slow-follower 3, ${lagging}, controller stop 101 102, fault clear 3`,
   ),
   walkWithoutThirdVoter(),
 ];

@@ -111,13 +111,21 @@ export async function judgeRehearsal({ cluster, status, expect, skip, watch }: H
       expect('writes already fail or wait', !worksAtOnce, copy.name);
     });
   }
-  const { partitions, verdict } = watch('rehearse lose', JSON.parse(out).data);
+  const claim = watch('rehearse lose', JSON.parse(out).data);
+  const { partitions, verdict, hasController, offline, belowMinIsr, waiting, interrupted, lostRecords } = claim;
   const outage = partitions.find((each) => each.topic === topic && each.partition === partition);
   await cluster.withCopy(async (copy) => {
     await copy.run(`kafka-lab broker kill ${leader}`);
     copy.wait();
     if (!copy.exists) return skip('a deletion has ended after the repair');
-    if (outage?.withoutLeaderMs) expect('a partition is interrupted only temporarily', copy.state().answers, outage);
+    const hasOne = copy.read((view) => view.controller.isAvailable(view));
+    expect('a rehearsal says whether a controller remains', hasController === hasOne, claim);
+    expect('a rehearsal names its lost records', lostRecords > 0 || lostCount(copy) === lostCount(cluster), claim);
+    const counted = offline + belowMinIsr + waiting + interrupted;
+    if (outage?.withoutLeaderMs)
+      expect('a partition is interrupted only temporarily', copy.state().answers && counted > 0, outage);
+    if (outage?.withoutLeaderMs === null)
+      expect('a rehearsed loss takes a partition offline', !copy.state().answers && offline > 0, outage);
     if (verdict === 'safe')
       expect('writes work after a safe rehearsal', copy.state().answers && (await copy.confirmsWrite()), outage);
   });

@@ -39,6 +39,9 @@ export const claimKinds = {
   'writes already fail or wait': 'common',
   'a partition is interrupted only temporarily': 'rare',
   'writes work after a safe rehearsal': 'rare',
+  'a rehearsal says whether a controller remains': 'common',
+  'a rehearsal names its lost records': 'common',
+  'a rehearsed loss takes a partition offline': 'common',
   'preferred leaders return as predicted': 'common',
   'a rehearsed restart is harmless now, or names its wait': 'common',
   'a blamed throttle adds time': 'rare',
@@ -77,24 +80,22 @@ export const claimKinds = {
   'a repaired coordinator serves clients': 'rare',
 } as const;
 
-/** The fields of answers that no judge reads yet. A new field gets a judge instead of an entry here. */
-const knownUnjudged = [
-  ...['lastIsr', 'explanations', 'linkWarnings', 'notes', 'effects', 'risks'].map(
-    (field) => `explain PARTITION: ${field}`,
-  ),
-  ...['command', 'notes', 'events'].map((field) => `explain: ${field}`),
-  ...[
-    'brokers',
-    'hasController',
-    'offline',
-    'belowMinIsr',
-    'waiting',
-    'interrupted',
-    'lostRecords',
-    'risks',
-    'unknowns',
-  ].map((field) => `rehearse lose: ${field}`),
-];
+/** The fields that no judge reads. A new claim gets a judge instead of an entry here. */
+const unjudged = {
+  // They repeat the command line or the history, and claim nothing.
+  facts: {
+    'explain PARTITION': ['lastIsr', 'explanations'],
+    explain: ['command', 'events'],
+    'rehearse lose': ['brokers'],
+  },
+  // judgeEffects, judgeRisks and judgeRehearsal read them in another answer, or in the text.
+  elsewhere: { 'explain PARTITION': ['effects', 'risks'], 'rehearse lose': ['risks'] },
+  // Free text. Only the scenarios of explain and rehearse test it.
+  text: { 'explain PARTITION': ['linkWarnings', 'notes'], explain: ['notes'], 'rehearse lose': ['unknowns'] },
+};
+const knownUnjudged = Object.values(unjudged)
+  .flatMap((byCommand) => Object.entries(byCommand))
+  .flatMap(([command, fields]) => fields.map((field) => `${command}: ${field}`));
 
 export type ClaimKind = keyof typeof claimKinds;
 

@@ -82,7 +82,9 @@ function diskStatus(view: StoredCluster, partition: Partition): readonly DiskSta
   const unsaved = unsavedRecords(view, partition.topicId).find(
     (each) => each.partition.partition === partition.partition,
   );
-  return partition.replicas.map((broker) => {
+  // With ZooKeeper, an assignment may name a broker that has never existed.
+  const brokers = partition.replicas.filter((id) => view.node(id));
+  return brokers.map((broker) => {
     const { startOffset = 0, endOffset = 0 } = logs.get(broker) ?? {};
     return { broker, endOffset, diskEndOffset: Math.max(startOffset, unsaved?.firstOffsets.get(broker) ?? endOffset) };
   });
