@@ -18,6 +18,8 @@ interface LogFacts {
   readonly opensPortEarly: boolean;
   /** The error about an existing ephemeral znode has the session ids as decimal numbers. */
   readonly printsSessionsInDecimal: boolean;
+  /** The error about a directory of another broker is the message that the failed start has stored. */
+  readonly logsStoredOwnerError: boolean;
 }
 
 /** The logging behaviour of each release. Releases after 3.9 behave like 3.9. */
@@ -29,6 +31,7 @@ export const logFacts = factsByRelease<LogFacts>({
     closesPortEarly: false,
     opensPortEarly: true,
     printsSessionsInDecimal: true,
+    logsStoredOwnerError: false,
   },
   '3.9': {
     fetchBackoffFactor: 1,
@@ -37,5 +40,6 @@ export const logFacts = factsByRelease<LogFacts>({
     closesPortEarly: true,
     opensPortEarly: false,
     printsSessionsInDecimal: false,
+    logsStoredOwnerError: true,
   },
 });

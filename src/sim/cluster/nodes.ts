@@ -74,7 +74,7 @@ export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
   if (dirsError)
     return cannotStart(
       offering('recovery', [
-        '{0}. Repair the disk, which keeps its records: kafka-lab fault clear {1}. Or replace it with an empty one: kafka-lab fault lose-disk {1}',
+        '{0}. Repair the disk: kafka-lab fault clear {1}. Or give up its records: kafka-lab fault lose-disk {1}',
         dirsError,
         node.id,
       ]),

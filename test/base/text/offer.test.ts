@@ -38,7 +38,7 @@ const withoutWarnings = [
   'features/advice/explain/cluster/brokerPage.ts: printer.printCommands',
   // They name the loss themselves.
   'features/advice/explain/hints/reasons/uncleanSetting.ts',
-  'features/advice/explain/repairs/editPrice.ts',
+  'features/views/status/compose/editedContainers.ts',
   // What to type in place of a program that is not simulated
   'features/waysIn/shell/missingPrograms.ts',
   'features/operations/clock/scriptDate.ts',

@@ -18,7 +18,7 @@ export type Fates = ReadonlyMap<string, RecordWithFate>;
 /** Longer than every timer that changes a leader or an ISR, ms. */
 const longWaitMs = 12 * 60_000;
 
-/** Longer than a catch-up or a throttled copy of a walk. A judge that waits only as long as a trial shares its error. */
+/** Longer than a walk's catch-up or throttled copy. A judge that waits only as long as a trial shares its error. */
 const busyWaitMs = 3 * 3_600_000;
 
 /** A consumer waits in real time for other members. This pace of the real-time clock ends that wait at once. */

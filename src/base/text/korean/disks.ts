@@ -28,6 +28,6 @@ export const diskSentences = {
     '{0}: 로그 끝 오프셋은 {1}이고, 디스크에 기록되지 않은 레코드는 없습니다.',
   'On {0}, the log ends at offset {1}, and the disk at {2}. A power failure would remove {3} there.':
     '{0}: 로그 끝 오프셋은 {1}이고, 오프셋 {2}부터는 메모리에만 있습니다. 정전되면 이 레플리카에서 {3}{이/가} 사라집니다.',
-  '{0}. Repair the disk, which keeps its records: kafka-lab fault clear {1}. Or replace it with an empty one: kafka-lab fault lose-disk {1}':
-    '{0}. 레코드를 보존하려면 디스크를 복구하세요: kafka-lab fault clear {1}. 빈 디스크로 교체하려면: kafka-lab fault lose-disk {1}',
+  '{0}. Repair the disk: kafka-lab fault clear {1}. Or give up its records: kafka-lab fault lose-disk {1}':
+    '{0}. 디스크 복구하기: kafka-lab fault clear {1}. 레코드를 포기하고 교체하기: kafka-lab fault lose-disk {1}',
 } as const;

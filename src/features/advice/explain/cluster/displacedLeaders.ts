@@ -15,7 +15,9 @@ import { allowsTrials, withTrials } from '../diagnosis/trials';
 import { type Horizon, horizonOf, horizonText, waitOnCopy } from '../diagnosis/trialWait';
 import { addressForElection, electionCommand, rebalanceRule } from '../partition/nextLeader';
 import type { ExplainPrinter } from '../printer';
-import { planFile, type Repair, stepsWithPlan } from '../repairs/repairs';
+import { planFile } from '../repairs/reassignmentPlans';
+import type { Repair } from '../repairs/repair';
+import { stepsWithPlan } from '../repairs/repairs';
 
 const indent = 2;
 /** A longer plan would fill the screen. */

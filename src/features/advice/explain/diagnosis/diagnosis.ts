@@ -4,7 +4,7 @@ import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { CliContext } from '../../../common/command/context';
 import { acknowledgedLosses, lossCount, type NextLeader } from '../partition/newLeader';
 import { type Damage, damageIn } from '../repairs/damage';
-import type { Repair } from '../repairs/repairs';
+import type { Repair } from '../repairs/repair';
 import { leaderRepairs, waitForLeader } from '../repairs/solutions';
 import { fasterRepairs, testedRepairs } from '../repairs/testedRepairs';
 import { provedCauses } from './provedCauses';

@@ -5,7 +5,8 @@ import { shellText } from '../../../../base/text/shell';
 import { timeText } from '../../../../base/text/timeText';
 import { lossText, outcomeText } from '../partition/newLeader';
 import type { ExplainPrinter } from '../printer';
-import { planFile, type Repair } from '../repairs/repairs';
+import { planFile } from '../repairs/reassignmentPlans';
+import type { Repair } from '../repairs/repair';
 import type { Diagnosis } from './diagnosis';
 import { horizonText } from './trialWait';
 

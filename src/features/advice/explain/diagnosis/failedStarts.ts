@@ -1,3 +1,4 @@
+import { logFacts } from '../../../../base/profiles/logFacts';
 import type { Phrase } from '../../../../base/text/phrase';
 import { storedMeta } from '../../../../sim/cluster/servers/describedNode';
 import type { FailedStart } from '../../../../sim/model/failedActions';
@@ -6,7 +7,7 @@ import { hasProcess } from '../../../../sim/model/liveness';
 import { allDirsOf } from '../../../../sim/model/logDirs';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { unopenedListener } from '../../../../sim/nodeLogs/failedStarts';
-import { earlierIdText, logsStoredOwnerError } from '../../../views/status/compose/idRepair';
+import { earlierIdText } from '../../../views/status/compose/idRepair';
 
 /** The failed starts after which the node has not run, oldest first. */
 export function failedStarts(view: StoredCluster): readonly FailedStart[] {
@@ -54,7 +55,7 @@ export function failedStartText(view: StoredCluster, failure: FailedStart): Phra
 
 /** The error as the node's log has it, unless that is only a code. */
 function loggedError({ profile }: StoredCluster, failure: FailedStart): string | undefined {
-  if (failure.reason === 'other-owner' && !logsStoredOwnerError(profile)) return undefined;
+  if (failure.reason === 'other-owner' && !logFacts[profile.toolVersion].logsStoredOwnerError) return undefined;
   return failure.reason === 'other-cluster' ? undefined : errorOf(failure);
 }
 

@@ -26,15 +26,9 @@ import { lostMajority } from '../../../views/status/effects';
 import { creationSettings, fittingSettings } from '../../../views/status/internalTopics';
 import { type ReplacedBroker, replacedBrokers } from '../../../views/status/replacedBrokers';
 import { unreachableBroker } from '../cluster/broker';
+import { replicaReplacement } from '../repairs/reassignmentPlans';
 import { type CommandStep, commandStep, type RepairStep, stepsThatStart } from '../repairs/repairSteps';
-import {
-  alterTopic,
-  brokerRepair,
-  downVoters,
-  replicaReplacement,
-  restartWith,
-  stepsWithPlan,
-} from '../repairs/repairs';
+import { alterTopic, brokerRepair, downVoters, restartWith, stepsWithPlan } from '../repairs/repairs';
 import { causeText } from './causeWordings';
 import { isUnregistered, unknownReplicas, unknownReplicasText } from './goneBrokers';
 import type { Symptom } from './symptoms';

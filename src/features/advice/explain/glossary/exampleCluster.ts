@@ -79,7 +79,7 @@ export class ExampleCluster {
       : undefined;
   }
 
-  /** The controller's value of a setting that it reads. Otherwise that of most brokers, the controller's or the default. */
+  /** The value of the controller if it overrules the brokers, or else of most brokers, or else the default. */
   value(name: string): string {
     const { view } = this;
     const ofController = view ? this.valueOn(view, decidingController(view), name) : this.profile.defaults[name];

@@ -1,10 +1,18 @@
+import type { Phrase } from '../../../../base/text/phrase';
 import { shellText } from '../../../../base/text/shell';
 import { projectOf } from '../../../../sim/model/containers';
 import type { ClusterView } from '../../../../sim/model/turn';
 import { type ComposeAdvice, composeAdvice } from '../../../views/status/compose/advice';
 import { mistakeTexts, remarkTexts, repairLines } from '../../../views/status/compose/adviceText';
+import type { Words } from '../diagnosis/trials';
 import type { ExplainPrinter } from '../printer';
-import type { EditPrice } from './editPrice';
+
+/** What the advised edits of a compose file lose once they are applied. */
+export interface EditPrice {
+  readonly warning: Phrase;
+  /** The commands that change the same settings in the present containers. Missing if they fail on a copy. */
+  readonly restarts: readonly Words[] | undefined;
+}
 
 /** The advice that `status` prints. Undefined if the cluster has no compose file, or the file has no mistake. */
 export function adviceForMistakes(view: ClusterView): ComposeAdvice | undefined {

@@ -14,17 +14,11 @@ import {
   usersTopics,
 } from '../../../views/status/compose/editedContainers';
 import { nameList } from '../../../views/status/effects';
-import { allowsTrials, type TrialChange, trialCause, type Words, withTrials } from '../diagnosis/trials';
+import { allowsTrials, type TrialChange, trialCause, withTrials } from '../diagnosis/trials';
 import { comeToRest } from '../diagnosis/trialWait';
+import type { EditPrice } from './composeFile';
 import { type Damage, damageIn, isFree, priceOf } from './damage';
 import { restartWith } from './repairs';
-
-/** What the advised edits of a compose file lose once they are applied. */
-export interface EditPrice {
-  readonly warning: Phrase;
-  /** The commands that change the same settings in the present containers. Missing if they fail on a copy. */
-  readonly restarts: readonly Words[] | undefined;
-}
 
 /** Undefined if the edits lose nothing. It closes the sessions of this process. */
 export async function priceOfEdits(

@@ -12,7 +12,7 @@ import { reassignmentOf } from '../../../views/status/reassignments';
 import { goneReplicas } from '../diagnosis/goneBrokers';
 import type { Words } from '../diagnosis/trials';
 import { addressForElection, electionCommand } from '../partition/nextLeader';
-import type { Repair } from './repairs';
+import type { Repair } from './repair';
 
 // The repairs that move replicas. One plan covers all partitions that have the same cause.
 

@@ -13,8 +13,6 @@ import type { OffsetProblem } from '../../../views/status/offsetProblems';
 import { unreachableBroker } from '../cluster/broker';
 import type { Symptom } from '../diagnosis/symptoms';
 import { type TrialStep, type Words, writePlan } from '../diagnosis/trials';
-import type { NewLeader } from '../partition/newLeader';
-import type { Price } from './damage';
 import {
   additions,
   countedReplicas,
@@ -25,39 +23,11 @@ import {
   serverOptions,
   underMinimumLike,
 } from './reassignmentPlans';
+import type { Repair } from './repair';
 import { type CommandStep, commandStep, commandsOf, stepsThatStart } from './repairSteps';
-
-export { planFile, replicaReplacement };
 
 /** Waits until the sessions of dead brokers have expired. */
 export const settleCommand: Words = ['kafka-lab', 'settle'];
-
-/** A way to end a symptom. `--format json` prints these fields. */
-export interface Repair {
-  /** `restore` and `earlier-id` remove the causes. */
-  readonly kind:
-    | 'restore'
-    | 'unclean-election'
-    | 'earlier-id'
-    | 'more-replicas'
-    | 'replace-replicas'
-    | 'fewer-replicas'
-    | 'more-brokers'
-    | 'broker-settings'
-    | 'lower-min-isr'
-    | 'acks-1'
-    | 'reset-offset';
-  readonly text?: Phrase;
-  readonly commands: readonly Words[];
-  /** The content of plan.json, which a command reads. */
-  readonly plan?: string;
-  /** It loses no record, takes no partition offline, and makes no loss more likely. */
-  readonly isSafe: boolean;
-  /** What it has cost on a copy, without the records that `newLeader` names. */
-  readonly price?: Price | undefined;
-  /** Set if it gives a partition a leader again. */
-  readonly newLeader?: NewLeader;
-}
 
 /** The repairs that are tried besides the removal of the causes. */
 export function* repairsBesidesRestoring(

@@ -14,18 +14,11 @@ import { comeToRest, waitOnCopy } from '../diagnosis/trialWait';
 import { acknowledgedLosses, lossCount, type NewLeader, type NextLeader } from '../partition/newLeader';
 import { addressForElection, electionCommand, leaderCandidates, longWaitMs } from '../partition/nextLeader';
 import { type Damage, damageIn, isFree, priceOf } from './damage';
+import { replicaReplacement } from './reassignmentPlans';
 import { lostSince, type RecordsBefore, risksOf } from './recordsAtRisk';
+import type { Repair } from './repair';
 import { commandsOf } from './repairSteps';
-import {
-  brokerRepair,
-  commandsThatStart,
-  downVoters,
-  faultClearing,
-  type Repair,
-  replicaReplacement,
-  settleCommand,
-  stepsWithPlan,
-} from './repairs';
+import { brokerRepair, commandsThatStart, downVoters, faultClearing, settleCommand, stepsWithPlan } from './repairs';
 
 /** A repair that gives a partition a leader again. */
 type Solution = Repair & { readonly newLeader: NewLeader };

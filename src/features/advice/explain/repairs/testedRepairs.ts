@@ -5,8 +5,9 @@ import type { SymptomEnd, SymptomTrials } from '../diagnosis/symptomTrials';
 import type { Words } from '../diagnosis/trials';
 import { longWaitMs } from '../partition/nextLeader';
 import { type Damage, isFree, priceOf } from './damage';
+import type { Repair } from './repair';
 import { commandsOf } from './repairSteps';
-import { type Repair, stepsWithPlan } from './repairs';
+import { stepsWithPlan } from './repairs';
 
 /** The repairs that end the symptom on a copy. */
 export async function testedRepairs(

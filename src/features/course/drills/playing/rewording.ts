@@ -6,7 +6,7 @@ import type { ReplacedSentences } from '../../../../base/text/phrase';
  */
 export const sentencesInDrill: ReplacedSentences = {
   '{0} is full. Free some space: kafka-lab fault clear {1}': 'its process exits with an error. See: kafka-lab log {1}',
-  '{0}. Repair the disk, which keeps its records: kafka-lab fault clear {1}. Or replace it with an empty one: kafka-lab fault lose-disk {1}':
+  '{0}. Repair the disk: kafka-lab fault clear {1}. Or give up its records: kafka-lab fault lose-disk {1}':
     'its process exits with an error. See: kafka-lab log {1}',
   '{0} is frozen, not stopped: kafka-lab fault resume {1}': '{0} still has a process',
   '{0} is frozen and does not react to SIGTERM: kafka-lab fault resume {1}, or kafka-lab broker kill {1}':

@@ -1,3 +1,4 @@
+import { logFacts } from '../../../../base/profiles/logFacts';
 import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { basename } from '../../../../host/paths';
 import { effectiveMinIsr } from '../../../../sim/log/replication';
@@ -20,7 +21,7 @@ import { clientProblem, clientsOf, isServed, workingServers } from './clientRepa
 import { coordinatorChanges } from './coordinatorRepair';
 import { emptiedContainers } from './editedContainers';
 import { type ContainerChange, type FileEdit, fileEdits, portEdits } from './fileEdits';
-import { changedId, earlierIdChanges, earlierIdText, logsStoredOwnerError } from './idRepair';
+import { changedId, earlierIdChanges, earlierIdText } from './idRepair';
 import { withFreePorts } from './portRepair';
 import { type ComposeRemark, fileNotes, hostRemarks } from './remarks';
 import { type KafkaContainer, runsBroker, TrialNetwork, withSettings } from './trialNetwork';
@@ -169,7 +170,7 @@ function exitMistakes({ profile }: ClusterView, container: Container): readonly 
   if (!exit || exit.code === 0) return [];
   const { setting } = exit;
   const storedId = changedId(container)?.stored;
-  const quoted = logsStoredOwnerError(profile) ? exit.reason : undefined;
+  const quoted = logFacts[profile.toolVersion].logsStoredOwnerError ? exit.reason : undefined;
   const reason = storedId ? earlierIdText(storedId, quoted) : exit.reason;
   const origin = program.kind === 'kafka' && setting !== undefined ? program.origins[setting] : undefined;
   const line = exit.line ?? origin?.line ?? container.line;

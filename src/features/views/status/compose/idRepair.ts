@@ -1,5 +1,3 @@
-import type { Profile } from '../../../../base/profiles/profile';
-import { isSince } from '../../../../base/profiles/releases';
 import type { Phrase } from '../../../../base/text/phrase';
 import type { Container } from '../../../../sim/model/containers';
 import type { ContainerChange } from './fileEdits';
@@ -20,9 +18,6 @@ export function changedId({
   const configured = program.properties[exit.setting];
   return configured && Number(configured) !== nodeId ? { configured, stored: String(nodeId) } : undefined;
 }
-
-/** A failed start stores the newer releases' message about a directory of another node. Kafka 2.8 logs other words. */
-export const logsStoredOwnerError = ({ toolVersion }: Profile): boolean => isSince(toolVersion, '3.0');
 
 /** @param error the node's own words, if they are known for its release */
 export function earlierIdText(storedId: number | string, error: Phrase | undefined): Phrase {

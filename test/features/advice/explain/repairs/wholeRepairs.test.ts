@@ -115,7 +115,7 @@ test('status warns before its edits on a terminal, and keeps its text in a pipe'
   const { succeed, write, data } = terminalFolder();
   write('compose.yml', JSON.stringify({ services: { one: service(1, 'broker,controller') } }, undefined, 2));
   await succeed('kafka-lab init --seed 7 --compose compose.yml');
-  const onTerminal = async () => oneLine((await succeed('kafka-lab status', { showsOutput: true })).out);
+  const onTerminal = async () => oneLine((await succeed('kafka-lab status', { shownColumns: 200 })).out);
   expect(await onTerminal()).not.toContain('Warning:');
   await succeed(create('pay', '--partitions 1'));
   expect(await onTerminal()).toMatch(/Warning: docker compose up replaces \S+one\S+ and no volume.*To repair/);
