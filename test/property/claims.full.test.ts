@@ -56,7 +56,7 @@ const fixedWalks = [
     'fault lose-disk 2 --dir /disk1/kafka-2, fault delay 3 1 200ms, produce t a1, clock advance 1m',
   ),
   fixedWalk('--profile 3.9-zk', '1:2:3', 'fault fill-disk 2, produce t a1, zookeeper stop'),
-  fixedWalk('--profile 3.9-zk --brokers 4', '2:4:3', `fault cut 1 3, broker stop 2, ${lagging}`),
+  fixedWalk('--profile 3.9-zk --brokers 4', '2:4:3', `fault cut 1 3, clock advance 1s, broker stop 2, ${lagging}`),
   fixedWalk(
     '--profile 4.3-kraft',
     '1:2:3',

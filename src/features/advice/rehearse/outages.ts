@@ -93,6 +93,8 @@ export class OutageTracker {
   private readonly partitions = new Map<string, TrackedPartition[]>();
   private readonly byBroker = new Map<number, TrackedPartition[]>();
   private readonly runningIds: Set<number>;
+  /** Brokers whose process has run since the beginning, at first without a session. */
+  private readonly startingIds: Set<number>;
   /** Brokers that died since the beginning and have not returned. */
   private readonly deadIds = new Set<number>();
   /** Partitions that changed since the last call of `outagesSinceLastCall`. Only these are checked. */
@@ -105,9 +107,9 @@ export class OutageTracker {
   constructor(view: StoredCluster) {
     this.firstOffset = view.past.nextOffset();
     this.lostBefore = view.ledger.lostCounts();
-    const brokers = view
-      .nodes()
-      .filter((node) => isBroker(node) && isConsideredAlive(node) && node.process === 'running');
+    const running = view.nodes().filter((node) => isBroker(node) && node.process === 'running');
+    const brokers = running.filter(isConsideredAlive);
+    this.startingIds = new Set(running.filter((node) => !isConsideredAlive(node)).map(({ id }) => id));
     this.runningIds = new Set(brokers.map(({ id }) => id));
     // A broker that is catching up or is throttled has a known reason to be outside an ISR.
     const idsWithoutReasonToLag = new Set(
@@ -208,6 +210,7 @@ export class OutageTracker {
       const [from, to] =
         record.process === 'running' ? [this.deadIds, this.runningIds] : [this.runningIds, this.deadIds];
       from.delete(record.id);
+      this.startingIds.delete(record.id);
       to.add(record.id);
       for (const state of this.byBroker.get(record.id) ?? []) {
         if (state.lagging.length > 0) state.lagging = state.lagging.filter((id) => id !== record.id);
@@ -229,6 +232,8 @@ export class OutageTracker {
       state.lagging = [];
     }
     state.replicas = replicas ?? state.replicas;
+    // A broker that had no session at the beginning has one if the controller elects it.
+    if (leader !== undefined && this.startingIds.delete(leader)) this.runningIds.add(leader);
     state.leader = leader ?? state.leader;
     if (state.leader !== noLeader && (leader !== undefined || replicas))
       state.minIsr = requiredIsrSize(view, state.topic.name, state.leader, state.replicas.length);

@@ -87,6 +87,18 @@ test('a failed start names its cause, and first the repair that keeps the record
   expect(await lab.ok(`kafka-get-offsets ${server} --topic pay`)).toBe('pay:0:1\n');
 });
 
+test('a rehearsal knows that a starting broker can become the leader', async () => {
+  const lab = await labAfter(
+    'kafka-lab init --seed 7',
+    `kafka-topics ${server} --create --topic pay --replica-assignment 3:2 --config min.insync.replicas=2`,
+    'kafka-lab broker stop 3',
+    'kafka-lab broker start 3 --no-wait',
+    'kafka-lab clock advance 3s',
+  );
+  const { offline, partitions } = JSON.parse(await lab.ok('kafka-lab rehearse lose 2 --format json')).data;
+  expect([offline, partitions[0].nextLeader]).toEqual([0, 3]);
+});
+
 test.each([
   ['2.8-zk', true],
   ['4.3-kraft', false],
