@@ -11,7 +11,7 @@ import {
   requireCountFits,
 } from '../../sim/cluster/zookeeper/assignments';
 import { collides, hasCollisionChars, topicNameProblem } from '../../sim/model/topicNames';
-import type { QuotaEntity, TopicInZooKeeper, ZooKeeper } from '../../sim/zookeeper/zooKeeper';
+import type { QuotaEntity, TopicInZooKeeper, TypedQuota, ZooKeeper } from '../../sim/zookeeper/zooKeeper';
 import { type NewPassword, saltedCredential } from './admin/scramCredentials';
 import type { NewTopic } from './admin/topics';
 import { type ClientEnvironment, logNow } from './environment';
@@ -150,8 +150,8 @@ export class ZooKeeperAdmin {
     return this.zooKeeper.children(`${this.chroot}/config/${path}`);
   }
 
-  quotas(): ReturnType<ZooKeeper['quotas']> {
-    return this.zooKeeper.quotas();
+  quotas(entity: QuotaEntity): ReadonlyMap<string, string> {
+    return this.zooKeeper.quotas(entity);
   }
 
   setConfigs(type: 'topic' | 'broker', name: string, configs: ReadonlyMap<string, string>): void {
@@ -162,7 +162,7 @@ export class ZooKeeperAdmin {
   /** A value of null removes that quota. */
   setQuotas(
     entity: QuotaEntity,
-    changes: ReadonlyMap<string, number | null>,
+    changes: ReadonlyMap<string, TypedQuota | null>,
     { leavesNothing }: { readonly leavesNothing: boolean },
   ): void {
     // Kafka deletes an empty znode instead of writing it.

@@ -544,6 +544,8 @@ export interface ClientQuotaRecord {
   readonly entity: Readonly<Record<string, string | null>>;
   readonly key: string;
   readonly value: number | null;
+  /** The value as the user typed it, if a tool wrote it directly to ZooKeeper. */
+  readonly typedText?: string;
 }
 
 /** Sets a user's credential for one mechanism. */

@@ -42,6 +42,11 @@ export type PartitionInZooKeeper = Omit<PartitionTexts, 'leaderEpoch' | 'adding'
 /** Names by entity type, such as { user: 'alice', 'client-id': null }. Null means the default entity of that type. */
 export type QuotaEntity = Readonly<Record<string, string | null>>;
 
+export interface TypedQuota {
+  readonly value: number;
+  readonly typedText: string;
+}
+
 export type { Identity, ZnodeAcl, ZnodeError, ZnodeOutcome, ZnodeStat };
 
 /** A ZooKeeper server. Paths must be absolute and valid. `identities` say who the client is, for access control. */
@@ -106,9 +111,10 @@ export interface ZooKeeper {
   configs(type: 'topic' | 'broker', name: string): ReadonlyMap<string, string>;
   /** Replaces all configurations of an entity, like a tool that writes the znode and notifies the brokers. */
   writeConfigs(type: 'topic' | 'broker', name: string, configs: ReadonlyMap<string, string>): void;
-  quotas(): readonly { readonly entity: QuotaEntity; readonly values: Readonly<Record<string, number>> }[];
+  /** An entity's quotas, in the format of their znode. */
+  quotas(entity: QuotaEntity): ReadonlyMap<string, string>;
   /** Sets new values. Null removes a value. */
-  writeQuotas(entity: QuotaEntity, changes: ReadonlyMap<string, number | null>): void;
+  writeQuotas(entity: QuotaEntity, changes: ReadonlyMap<string, TypedQuota | null>): void;
   /** A user's credentials by mechanism, in the format of their znode. */
   credentials(user: string): ReadonlyMap<string, string>;
   writeCredentials(

@@ -15,6 +15,8 @@ import { credentialOf, credentialText } from '../cluster/scram';
 import { createTopic } from '../cluster/topics';
 import { aclPaths } from '../cluster/zookeeper/aclZnodes';
 import { clusterChroot } from '../cluster/zookeeper/chroot';
+import { quotaEntityPath } from '../cluster/zookeeper/configPaths';
+import { quotaTexts } from '../cluster/zookeeper/quotaTexts';
 import { createZnode, deleteEphemerals, deleteZnode, setZnode, setZnodeAcl } from '../cluster/zookeeper/znodeChanges';
 import { orderedChildren } from '../cluster/zookeeper/znodeChildren';
 import { isAllowed, znodeAcl } from '../cluster/zookeeper/znodePermissions';
@@ -28,7 +30,7 @@ import { storedConfigs } from '../model/storedConfigs';
 import type { ClusterView, Turn } from '../model/turn';
 import type { Identity, ZnodeAcl, ZnodeOutcome, ZnodeStat } from '../model/znode';
 import { isZooKeeperEmptied, zooKeeperProcess } from '../model/zooKeeperState';
-import type { NewZnode, QuotaEntity, TopicInZooKeeper, ZnodeContent, ZooKeeper } from './zooKeeper';
+import type { NewZnode, QuotaEntity, TopicInZooKeeper, TypedQuota, ZnodeContent, ZooKeeper } from './zooKeeper';
 
 /** The simulated ZooKeeper. Kafka's znodes are computed from the cluster's state, and a write changes that state. */
 export class ZooKeeperServer implements ZooKeeper {
@@ -166,7 +168,7 @@ export class ZooKeeperServer implements ZooKeeper {
     };
     const [noList, noMap, nothing] = [() => [], () => new Map(), () => undefined];
     return Object.assign(new ZooKeeperServer(this.host, this.cause, this.location), {
-      ...{ topics: noList, liveBrokers: noList, quotas: noList, topic: nothing, configs: noMap, credentials: noMap },
+      ...{ topics: noList, liveBrokers: noList, quotas: noMap, topic: nothing, configs: noMap, credentials: noMap },
       ...{ writeTopic: refuse, writeConfigs: refuse, writeQuotas: refuse, writeCredentials: refuse },
       ...{ kafkaAcls: noList, createAclPaths: nothing, removeKafkaAcls: nothing, addKafkaAcls: refuse },
     } satisfies Partial<ZooKeeper>);
@@ -239,15 +241,16 @@ export class ZooKeeperServer implements ZooKeeper {
     });
   }
 
-  quotas(): readonly { readonly entity: QuotaEntity; readonly values: Readonly<Record<string, number>> }[] {
-    return this.host.read((view) => view.clientQuotas());
+  quotas(entity: QuotaEntity): ReadonlyMap<string, string> {
+    return this.host.read((view) => quotaTexts(view, quotaEntityPath(entity)));
   }
 
-  writeQuotas(entity: QuotaEntity, changes: ReadonlyMap<string, number | null>): void {
+  writeQuotas(entity: QuotaEntity, changes: ReadonlyMap<string, TypedQuota | null>): void {
     // Sort the types, so that an entity always has the same text.
     const sorted = Object.fromEntries(Object.entries(entity).sort(([a], [b]) => compareTexts(a, b)));
     this.change((turn) => {
-      for (const [key, value] of changes) turn.emit({ type: 'ClientQuotaRecord', entity: sorted, key, value });
+      for (const [key, quota] of changes)
+        turn.emit({ type: 'ClientQuotaRecord', entity: sorted, key, value: null, ...quota });
     });
   }
 

@@ -1,7 +1,7 @@
 import { javaPropertiesOrder } from '../../../base/jvm/concurrentHashOrder';
 import { illegalArgument } from '../../../base/jvm/exception';
 import { javaStringHash } from '../../../base/jvm/hashOrder';
-import { javaDoubleText, parseJavaDouble } from '../../../base/jvm/numbers';
+import { parseJavaDouble } from '../../../base/jvm/numbers';
 import { scalaMutableOrder, scalaSetOrder, scalaSetText } from '../../../base/jvm/scalaOrder';
 import { configCatalog } from '../../../base/profiles/configs/configCatalog';
 import { ipQuotaRows, userAndClientQuotaRows } from '../../../base/profiles/configs/quotaConfigs';
@@ -9,6 +9,7 @@ import type { Waiting } from '../../../base/waiting';
 import { checkTopicConfigs } from '../../../sim/cluster/configs/checkTopicConfigs';
 import { invalidConfiguration } from '../../../sim/cluster/configs/configFailure';
 import { checkNamesAndTypes, isPasswordSetting } from '../../../sim/cluster/configs/validateBrokerConfigs';
+import type { TypedQuota } from '../../../sim/zookeeper/zooKeeper';
 import type { NewPassword } from '../../clients/admin/scramCredentials';
 import { configException } from '../../clients/exceptions';
 import { ZooKeeperAdmin } from '../../clients/zooKeeperAdmin';
@@ -202,13 +203,13 @@ function writeConfigs(
     throw new Thrown(illegalArgument(`requirement failed: Unknown Dynamic Configuration: HashSet(${names}).`));
   }
   // A null value deletes the quota.
-  const changes = new Map<string, number | null>(deleted.filter((key) => !isScram(key)).map((key) => [key, null]));
+  const changes = new Map<string, TypedQuota | null>(deleted.filter((key) => !isScram(key)).map((key) => [key, null]));
   for (const [key, text] of configs) {
     if (isScram(key)) continue;
     const value = parseJavaDouble(text);
     if (!value.ok)
       throw new Thrown(configException(`Invalid value ${text} for configuration ${key}: Not a number of type DOUBLE`));
-    changes.set(key, value.value);
+    changes.set(key, { value: value.value, typedText: text });
   }
   if (canHavePasswords) admin.setCredentials(name, deleted.filter(isScram), passwords);
   admin.setQuotas(quotaEntity(entity), changes, { leavesNothing: configs.size === 0 });
@@ -236,17 +237,7 @@ function configsOf(admin: ZooKeeperAdmin, entity: Entity): ReadonlyMap<string, s
   const { type, name } = entity[0]!;
   if (type === 'topics') return admin.configs('topic', name ?? '');
   if (type === 'brokers') return admin.configs('broker', name ?? '');
-  const target = quotaEntity(entity);
-  const types = Object.keys(target);
-  const quota = admin
-    .quotas()
-    .find(
-      (each) =>
-        Object.keys(each.entity).length === types.length && types.every((key) => each.entity[key] === target[key]),
-    );
-  const quotas = Object.entries(quota?.values ?? {}).map(
-    ([key, value]) => [key, key === 'request_percentage' ? javaDoubleText(value) : String(Math.trunc(value))] as const,
-  );
+  const quotas = admin.quotas(quotaEntity(entity));
   return new Map([...quotas, ...(type === 'users' && entity.length === 1 && name ? admin.credentials(name) : [])]);
 }
 

@@ -1,5 +1,6 @@
 import { wrappedIn } from '../../../base/jvm/exception';
 import { javaIntMax, parseJavaInt, parseJavaLong } from '../../../base/jvm/numbers';
+import { topicFilter } from '../../../base/jvm/topicFilter';
 import { offsetTimestamps, type SpecialOffset } from '../../../base/protocol/fields';
 import type { OffsetSpec } from '../../clients/admin/records';
 import { type CommandLine, parseCommandLine } from '../../parsing/commandLine';
@@ -133,10 +134,15 @@ function readJavaOptions(line: Line): GetOffsetsOptions {
     line.fail(terseException, '--topic-partitions cannot be used with --topic or --partitions');
   }
   const time = readTime(line);
-  const refuse = (message: string): never => line.fail(terseException, message);
+  const topics = line.text('topic') ?? '.*';
+  const refuse = (message: string): never => {
+    // The tool compiles the pattern before it reads the partitions.
+    const filter = topicFilter(topics);
+    return filter.ok ? line.fail(terseException, message) : line.failWith(filter.error);
+  };
   const rules: readonly OffsetsRule[] = line.has('topic-partitions')
     ? javaSplit(line.text('topic-partitions')!, ',').map((spec) => readRule(line, spec))
-    : [{ topics: line.text('topic') ?? '.*', partitions: { kind: 'ids', ids: readPartitions(line, refuse) } }];
+    : [{ topics, partitions: { kind: 'ids', ids: readPartitions(line, refuse) } }];
   return {
     bootstrapServer,
     commandConfig: line.text('command-config'),

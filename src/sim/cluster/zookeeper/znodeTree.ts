@@ -1,5 +1,4 @@
 import { utf8Length } from '../../../base/bytes';
-import { javaDoubleText } from '../../../base/jvm/numbers';
 import { type ClusterNode, noLeader, type Partition, type Topic } from '../../model/cluster';
 import { isBroker, isConsideredAlive } from '../../model/liveness';
 import { isNodeId } from '../../model/nodeIds';
@@ -14,6 +13,7 @@ import { clusterChroot } from './chroot';
 import { configEntityPath, quotaEntityPath } from './configPaths';
 import { newClusterId } from './dataLoss';
 import { kraftControllerEpoch } from './migrationState';
+import { quotaTexts } from './quotaTexts';
 import { configZnodes, znodeWrites } from './znodeHistory';
 import {
   brokerJson,
@@ -213,15 +213,11 @@ function configEntityFinder(type: 'brokers' | 'clients' | 'ips' | 'topics' | 'us
 function entitySettings(view: ClusterView, entity: string): ReadonlyMap<string, string> {
   for (const name of brokersWithStoredConfigs(view))
     if (configEntityPath('broker', name) === entity) return storedConfigs(view, 'broker', name);
-  const quota = view.clientQuotas().find((candidate) => quotaEntityPath(candidate.entity) === entity);
-  const quotas = Object.entries(quota?.values ?? {}).map(
-    ([key, value]) => [key, key === 'request_percentage' ? javaDoubleText(value) : String(Math.trunc(value))] as const,
-  );
   const credentials = view
     .scramCredentials()
     .filter(({ name }) => quotaEntityPath({ user: name }) === entity)
     .map((credential) => [credential.mechanism, credentialText(credential)] as const);
-  return new Map([...quotas, ...credentials]);
+  return new Map([...quotaTexts(view, entity), ...credentials]);
 }
 
 const configChanges: Finder = (view, [name, ...rest]) => {
