@@ -145,6 +145,10 @@ export const oldEffects = {
   checksUseControllersIsr: '1.9.0',
   /** With ZooKeeper, a broker that the controller cannot reach still acts as a leader after a restart. */
   restartedBrokerStillLeads: '1.9.0',
+  /** A follower that is catching up, or that its leader throttles, learns the log's start only with records. */
+  logStartWaitsForRecords: '1.11.0',
+  /** In a static quorum, a node without controller.quorum.voters registers, and can become the active controller. */
+  staticQuorumNeedsNoVoterList: '1.11.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

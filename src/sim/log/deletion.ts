@@ -3,7 +3,7 @@ import { isConsideredAlive } from '../model/liveness';
 import { emptyLog } from '../model/log';
 import type { ClusterView, Turn } from '../model/turn';
 import { unknownOffset } from '../rules/highWatermark';
-import { replicateFrom } from './replication';
+import { getsEmptyFetches, replicateFrom } from './replication';
 
 /**
  * The leader deletes its records below an offset (Partition.deleteRecordsOnLeader). Followers do so when they fetch.
@@ -32,7 +32,8 @@ export function lowWatermark(view: ClusterView, partition: Partition): number {
     const node = view.node(id);
     if (id !== partition.leader && !(node && isConsideredAlive(node))) return [];
     const { fetchedOffset, startOffset } = logs.get(id) ?? emptyLog(id);
-    return id !== partition.leader && fetchedOffset === unknownOffset ? -1 : startOffset;
+    const isKnown = id === partition.leader || fetchedOffset !== unknownOffset || getsEmptyFetches(view, partition, id);
+    return isKnown ? startOffset : -1;
   });
   return Math.min(...startOffsets);
 }

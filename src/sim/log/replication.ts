@@ -15,10 +15,10 @@ import {
   unknownOffset,
 } from '../rules/highWatermark';
 import { mayJoinIsr } from '../rules/isr';
-import { truncateAndFetch, truncateOnly } from '../rules/truncation';
+import { followLogStart, truncateAndFetch, truncateOnly } from '../rules/truncation';
 import { minIsrForWrites } from '../rules/writes';
 import { type LogChangeReason, sameLog, writeLogs } from './logChanges';
-import { throttledFetchRate } from './replicationThrottle';
+import { quotasOf, throttledFetchRate } from './replicationThrottle';
 import { firstSegmentBase } from './segments';
 import { slowFetch } from './slowLinks';
 
@@ -83,6 +83,18 @@ function followsLeader(view: ClusterView, partition: Partition, brokerId: number
     knowsEpoch(view, partition, brokerId) &&
     view.faultSinceMs('slow-follower', String(brokerId)) === undefined
   );
+}
+
+/**
+ * Whether a follower keeps fetching although it has to wait for its records. A follower's own throttle is no such case,
+ * because it leaves the partition out of its fetches (ReplicaFetcherThread.shouldFollowerThrottle).
+ */
+export function getsEmptyFetches(view: ClusterView, partition: Partition, brokerId: number): boolean {
+  if (partition.isr.includes(brokerId) || !followsLeader(view, partition, brokerId)) return false;
+  if (isStepwise(view, partition) || hasOldEffect(view, 'logStartWaitsForRecords')) return false;
+  if (isCatchingUp(view, partition, brokerId)) return true;
+  const quotas = quotasOf(view, partition, brokerId);
+  return quotas.length > 0 && quotas.every(({ side }) => side === 'leader');
 }
 
 /** Whether followers fetch step by step (`kafka-lab replication stepwise`). It is stored as a fault with no target. */
@@ -165,6 +177,12 @@ export function replicateFrom(
   for (const [id, log] of before)
     if (isCatchingUp(turn, partition, id) && followsLeader(turn, partition, id))
       logs.set(id, truncateOnly(newLeaderLog, log));
+  for (const id of partition.replicas) {
+    const log = logs.get(id) ?? emptyLog(id);
+    if (log.startOffset >= newLeaderLog.startOffset || !getsEmptyFetches(turn, partition, id)) continue;
+    const deletedUpTo = firstSegmentBase(turn, partition, newLeaderLog);
+    logs.set(id, followLogStart(newLeaderLog, truncateOnly(newLeaderLog, log), deletedUpTo));
+  }
   const isHeld = isWatermarkHeld(turn, partition);
   const mustWait = (id: number) =>
     id !== dueFollowerId &&

@@ -9,6 +9,7 @@ import type { NodeDescription } from './storage';
 export type StartFailure =
   | { readonly reason: 'invalid-setting'; readonly exceptionClass: string; readonly message: string }
   | { readonly reason: 'full-disk' | 'failed-dirs' | 'other-cluster' | 'id-taken' | 'no-zookeeper' }
+  | { readonly reason: 'no-voters' } // A broker of a static quorum lacks controller.quorum.voters.
   | { readonly reason: 'dir-locked'; readonly dir: string }
   | { readonly reason: 'controller-port-taken'; readonly listener: Listener }
   | {

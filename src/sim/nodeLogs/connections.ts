@@ -1,4 +1,5 @@
 import { logFacts } from '../../base/profiles/logFacts';
+import { lacksVoterList } from '../cluster/kraft/voterList';
 import { Addresses } from '../model/addresses';
 import type { ClusterNode } from '../model/cluster';
 import type { Route } from '../model/network';
@@ -189,7 +190,7 @@ function* failuresOf(cluster: LoggedCluster, node: LoggedNode): Iterable<FailedC
       }));
     } else if (peer.isDown) yield failure('voter-refuses', peer, everyBackoff, () => ({ peer }));
   }
-  if (cluster.voters.includes(node) && (!hasLeader || timesOut(controller))) {
+  if (cluster.voters.includes(node) && (!hasLeader || timesOut(controller)) && !lacksVoterList(cluster.view, node)) {
     // A pre-vote begins after a voter's fetch timeout, or when a leader resigns after 1.5 fetch timeouts. We use the
     // longer time for both. The pre-vote fails after the election timeout.
     const roundMs = 1.5 * cluster.numberSetting(node, 'controller.quorum.fetch.timeout.ms') + electionTimeoutMs;

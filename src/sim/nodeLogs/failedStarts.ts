@@ -145,6 +145,7 @@ function logNoRegistration(cluster: LoggedCluster, node: LoggedNode, { reason }:
   logStartUntilLogLoading(cluster, node);
   if (reason === 'other-cluster')
     cluster.write(node, 'other-cluster', { peer: cluster.controller ?? cluster.voters[0] ?? node });
+  else if (reason === 'no-voters') cluster.write(node, 'no-voters');
   else {
     cluster.write(cluster.controller, 'duplicate-refused');
     cluster.write(node, 'session-taken');

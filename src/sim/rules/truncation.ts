@@ -52,6 +52,27 @@ export function truncateOnly(leader: ReplicaLog, follower: ReplicaLog): ReplicaL
   };
 }
 
+/**
+ * A truncated follower's log after a fetch that brings no records, but the leader's log start. If its log ends before
+ * that start, it begins a new one there (AbstractFetcherThread.fetchOffsetAndTruncate).
+ * @param deletedUpTo the offset up to which the leader has deleted segments
+ */
+export function followLogStart(leader: ReplicaLog, follower: ReplicaLog, deletedUpTo: number): ReplicaLog {
+  const { startOffset } = leader;
+  if (startOffset <= follower.startOffset) return follower;
+  const raised = { ...follower, startOffset, highWatermark: Math.max(follower.highWatermark, startOffset) };
+  if (startOffset <= follower.endOffset)
+    return { ...raised, firstSegment: Math.max(follower.firstSegment, deletedUpTo) };
+  return {
+    ...raised,
+    endOffset: startOffset,
+    fetchedOffset: startOffset,
+    lineage: truncateLineage(leader.lineage, startOffset),
+    firstSegment: startOffset,
+    cleaned: null,
+  };
+}
+
 /** The compacted part of a log that is cut at this offset. */
 export function cleanedUpTo({ cleaned }: ReplicaLog, endOffset: number): ReplicaLog['cleaned'] {
   if (!cleaned) return cleaned;

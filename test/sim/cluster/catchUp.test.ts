@@ -4,7 +4,9 @@ import { User } from '../../features/course/share/user';
 import { Console } from '../../property/console';
 
 const plan = JSON.stringify({ version: 1, partitions: [{ topic: 'moved', partition: 0, replicas: [3, 1] }] });
-const user = new Console(() => plan);
+const deletion = (offset: number) =>
+  JSON.stringify({ version: 1, partitions: [{ topic: 'pay', partition: 0, offset }] });
+const user = new Console((name) => (name.startsWith('plan:before') ? deletion(Number(name.at(-1))) : plan));
 afterAll(() => user.remove());
 
 const server = '--bootstrap-server localhost:9092';
@@ -96,6 +98,20 @@ test('the replica truncates at once, and an unclean election finds it without th
   expect([partition().leader, logEnd(1)]).toEqual([1, 1]);
   await lab('verify');
 });
+
+test.each([0, 1, 2])(
+  'a deletion before offset %i does not wait for the end, and does not shorten it',
+  async (offset) => {
+    await startBehind();
+    const result = await user.ok(`kafka-delete-records ${server} --offset-json-file plan:before${offset}`);
+    expect(result).toContain(`low_watermark: ${offset}`);
+    expect([isr(), logEnd(1)]).toEqual([[2, 3], Math.max(1, offset)]);
+    await lab('clock advance 44s');
+    expect(isr()).toEqual([2, 3]);
+    await lab('clock advance 1s', 'verify');
+    expect([isr(), logEnd(1)]).toEqual([[1, 2, 3], 2]);
+  },
+);
 
 test('a replica in the ELR can lead before it has caught up', async () => {
   await busyCluster();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { truncateAndFetch, truncationBetween } from '../../../src/sim/rules/truncation';
+import { followLogStart, truncateAndFetch, truncationBetween } from '../../../src/sim/rules/truncation';
 import { log } from './examples';
 
 const epochs = { 0: 0, 2: 5 };
@@ -44,6 +44,15 @@ test.each([
   ['deletes the same segments', { ...leader, startOffset: 3, firstSegment: 3 }, log(4), { firstSegment: 3 }],
 ])('the start of the log of a follower that %s', (_, leaderLog, follower, expected) => {
   expect(truncateAndFetch(leaderLog, follower)).toMatchObject(expected);
+});
+
+test.each([
+  ['has deleted more', log(7, epochs, { startOffset: 6 }), { startOffset: 6, endOffset: 7, firstSegment: 0 }],
+  ['has that offset', log(7, epochs, { highWatermark: 2 }), { startOffset: 5, endOffset: 7, highWatermark: 5 }],
+  ['ends at that offset', log(5), { startOffset: 5, endOffset: 5, firstSegment: 3 }],
+  ['ends before it', log(2), log(5, { 0: 0 }, { startOffset: 5, firstSegment: 5, highWatermark: 5, fetchedOffset: 5 })],
+])('an empty fetch brings the log start 5 to a follower that %s', (_, follower, expected) => {
+  expect(followLogStart({ ...leader, startOffset: 5 }, follower, 3)).toMatchObject(expected);
 });
 
 test.each([

@@ -39,6 +39,8 @@ export const serverSentences = {
   '{0}. kafka-lab has one cluster in a folder. To build a new one: kafka-lab init --force --empty':
     '{0}. kafka-lab의 클러스터는 폴더마다 하나입니다. 새로 만들기: kafka-lab init --force --empty',
   'kafka-lab cannot change the roles of {0}': 'kafka-lab에서는 {0}의 역할을 바꿀 수 없습니다',
+  'the quorum is static, so controller.quorum.bootstrap.servers cannot replace controller.quorum.voters':
+    '정적 쿼럼에서는 controller.quorum.voters 대신 controller.quorum.bootstrap.servers를 쓸 수 없습니다',
   'node {0} is not a voter of this quorum': '{0}번 노드는 이 쿼럼의 투표 노드가 아닙니다',
   'node {0} was formatted for a quorum of its own. Format another directory with --no-initial-controllers':
     '{0}번 노드는 별도의 쿼럼용으로 포맷되었습니다. 이 쿼럼에 참여하려면 다른 디렉터리를 --no-initial-controllers로 포맷하세요',

@@ -10,6 +10,7 @@ import { zooKeeperPort } from '../../model/ports';
 import type { ClusterView } from '../../model/turn';
 import { isZooKeeperStopped, zooKeeperOutage } from '../../model/zooKeeperState';
 import { configuredId, listedVoters } from '../configs/checkNodeFile';
+import { voterListProblem } from '../kraft/voterList';
 import { chrootOf } from '../zookeeper/chroot';
 
 /** Why Kafka exits during its start in a container. */
@@ -34,8 +35,10 @@ export function connectionProblem(
   if (!container || container.state === 'removed')
     return { message: offering('outage', ['it has no container: docker compose up']) };
   const usesKraft = node.properties['process.roles'] !== undefined;
+  const missingVoters = usesKraft ? voterListProblem(view, node) : undefined;
   return (
     listenerProblem(network, container) ??
+    (missingVoters && { ...missingVoters, setting: bootstrapConfig }) ??
     (usesKraft ? quorumProblem(network, container, node) : zooKeeperProblem(view, network, container, node))
   );
 }

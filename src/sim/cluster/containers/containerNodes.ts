@@ -19,7 +19,7 @@ import type { NodeDescription } from '../../model/storage';
 import type { ClusterView, Turn } from '../../model/turn';
 import { checkNodeFile, configuredId, listedVoters, roleIn } from '../configs/checkNodeFile';
 import { blamedSettings } from '../configs/configFailure';
-import { listedVoterIds } from '../kraft/quorum';
+import { listedVoterIds } from '../kraft/voterList';
 import { ownerProblem } from '../metaProperties';
 import { fillPlaceholders, firstBrokerPort, firstControllerPort, newDirectoryId } from '../newNodes';
 import { catalogOf } from '../nodeConfigs';

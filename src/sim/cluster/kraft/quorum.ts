@@ -9,6 +9,7 @@ import type { ClusterView, QuorumControl, Turn } from '../../model/turn';
 import { writeBootstrapRecords } from './bootstrap';
 import { unstoredRecordCount } from './metadataLog';
 import { checkQuorumTimeoutMs, fetchTimeoutConfig, fetchTimeoutMs } from './quorumTimeouts';
+import { lacksVoterList, listedVoterIds } from './voterList';
 
 /** The cause that the history stores for an election after the quorum has lost its leader. */
 export function electionCause(view: ClusterView): DueCause {
@@ -59,16 +60,6 @@ export function voters(view: ClusterView): readonly ClusterNode[] {
   });
 }
 
-/** Each search for timers asks for the voters, and nearly always with the same text. */
-let lastVoterList: { readonly text: string | undefined; readonly ids: readonly number[] | undefined } | undefined;
-
-/** The ids in controller.quorum.voters. Undefined if it has none. */
-export function listedVoterIds(properties: ClusterNode['properties']): readonly number[] | undefined {
-  const text = properties['controller.quorum.voters'];
-  if (lastVoterList?.text !== text) lastVoterList = { text, ids: text?.match(/\d+(?=@)/g)?.map(Number) };
-  return lastVoterList?.ids;
-}
-
 /**
  * Each controller of a static quorum follows its own controller.quorum.voters. If the lists differ, one with a majority
  * decides, and the last leader's list comes first.
@@ -103,7 +94,7 @@ export function changeVoters(turn: Turn, next: readonly QuorumVoter[]): void {
   else resign(turn);
 }
 
-/** More than half of the voters are running and can reach the same voter. */
+/** More than half of the voters are running and can reach the same candidate. */
 function hasMajority(view: ClusterView): boolean {
   return hasPossibleLeader(view, voters(view));
 }
@@ -234,7 +225,7 @@ export function becomeLeader(turn: Turn, controllerId: number, epoch: number): v
 }
 
 /**
- * The running voters with the longest log, sorted by id. A voter that has run without a break since the quorum was lost
+ * The candidates with the longest log, sorted by id. A voter that has run without a break since the quorum was lost
  * has the whole log. If there is no such voter, those that stopped last have the longest log. If network links are cut
  * (`view.cuts()`), a majority must reach the voter, and `bestCandidates` prefers the voters with the fewest cut links.
  */
@@ -243,8 +234,8 @@ export function upToDateVoters(view: ClusterView, active: ActiveController): rea
     keptRunning(voter, active) ? Number.POSITIVE_INFINITY : voter.lastContactMs;
   const all = voters(view);
   const canWin = ({ id }: ClusterNode) => view.cuts().length === 0 || isFollowedByMajority(view, all, id);
-  const running = all.filter((voter) => isRunning(voter) && canWin(voter));
-  return bestCandidates(view, all, running, hasRecordsUntilMs);
+  const candidates = all.filter((voter) => isCandidate(view, voter) && canWin(voter));
+  return bestCandidates(view, all, candidates, hasRecordsUntilMs);
 }
 
 /** Whether the voter has run without a break since the quorum lost its leader or its majority (`lostSinceMs`). */
@@ -270,15 +261,19 @@ function isRunning(node: ClusterNode): boolean {
   return node.process === 'running';
 }
 
+function isCandidate(view: ClusterView, voter: ClusterNode): boolean {
+  return isRunning(voter) && !lacksVoterList(view, voter);
+}
+
 /** Whether more than half of the voters run and can fetch from `leaderId`. The leader counts too. */
 export function isFollowedByMajority(view: ClusterView, voters: readonly ClusterNode[], leaderId: number): boolean {
   const followers = voters.filter(({ id, process }) => process === 'running' && isLinked(view, id, leaderId));
   return followers.length > voters.length / 2;
 }
 
-/** Whether there is a running voter that a majority can reach. */
+/** Whether there is a candidate that a majority can reach. */
 function hasPossibleLeader(view: ClusterView, voters: readonly ClusterNode[]): boolean {
-  return voters.some(({ id, process }) => process === 'running' && isFollowedByMajority(view, voters, id));
+  return voters.some((voter) => isCandidate(view, voter) && isFollowedByMajority(view, voters, voter.id));
 }
 
 /**

@@ -23,6 +23,7 @@ import { zooKeeperOutage } from '../../model/zooKeeperState';
 import { checkNodeFile, listedVoters } from '../configs/checkNodeFile';
 import { bootstrapOf } from '../kraft/bootstrap';
 import { isDynamicQuorum } from '../kraft/features';
+import { voterListProblem } from '../kraft/voterList';
 import { composeNodesMessage } from '../membership';
 import { formatCommand, ownerProblem, storageProblem } from '../metaProperties';
 import { catalogOf } from '../nodeConfigs';
@@ -51,7 +52,8 @@ export function startProblem(view: ClusterView, node: NodeDescription, file: str
     modeProblem(view, node) ??
     (usesKraft(node) ? kraftProblem(view, node, file) : zooKeeperProblem(view, node)) ??
     lockProblem(view, node) ??
-    runningTwinProblem(view, node)
+    runningTwinProblem(view, node) ??
+    (usesKraft(node) && view.nodes().length > 0 ? voterListProblem(view, node) : undefined)
   );
 }
 
