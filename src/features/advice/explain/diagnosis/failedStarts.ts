@@ -79,6 +79,8 @@ export function startCause({ profile }: StoredCluster, failure: FailedStart): Ph
       return ['another session still had its id'];
     case 'no-zookeeper':
       return ['it could not reach ZooKeeper'];
+    case 'no-voters':
+      return ['it lacked controller.quorum.voters, which a static quorum needs'];
     case 'dir-locked':
       return ['another process had locked {0}', failure.dir];
     case 'controller-port-taken':
