@@ -1,3 +1,4 @@
+import { withEnglishPromptWord } from '../../../base/text/korean/promptWords';
 import { type Phrase, phraseOf } from '../../../base/text/phrase';
 import { scanShell } from '../../../base/text/typedWords';
 import { currentHost } from '../../../host/host';
@@ -22,7 +23,7 @@ export async function readCommand(context: CliContext, prompt: Prompt, hasOffer 
   if (answer === 'interrupted') return '';
   if (answer.line.trim() === '' && (hasOffer || currentActivity().waitsForEnter?.())) return 'next';
   // A line that is copied from the page of a lab may begin with its "$".
-  return readFullCommand(answer.line.trim().replace(/^\$ +/, ''), prompt);
+  return readFullCommand(withEnglishPromptWord(answer.line.trim().replace(/^\$ +/, '')), prompt);
 }
 
 /** Reads the further lines of an incomplete command. Returns the whole command, or '' if the user cancels. */

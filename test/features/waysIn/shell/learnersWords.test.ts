@@ -1,6 +1,8 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { koreanPromptWords, withEnglishPromptWord } from '../../../../src/base/text/korean/promptWords';
 import { translatorFor } from '../../../../src/base/text/language';
 import { english, inPlainWords } from '../../../../src/base/text/phrase';
+import { shortWords } from '../../../../src/features/common/activity/activity';
 import { eventAspect, eventMatchers } from '../../../../src/features/common/checks/eventAspects';
 import { Sandbox } from '../../../process/sandbox';
 import { oneLine, shellIn, TypedShell } from '../../course/labs/verdict/prompt';
@@ -86,5 +88,30 @@ describe('a bare answer', () => {
     const name = /^.*-.*$/m.exec(await shell.type(`kafka-topics ${server} --list`))[0];
     expect(await shell.type(name)).toContain('✓ Right.');
     expect(await shell.type('next')).toContain('You knew 1 of 1.');
+  });
+});
+
+describe('the Korean name of a short word', () => {
+  test('exists for each word', () => {
+    expect(koreanPromptWords.map(([word]) => word)).toEqual(expect.arrayContaining([...shortWords, 'help']));
+  });
+
+  test('works in the course, in a round, in a drill and in an exam', async () => {
+    const shell = await TypedShell.open({}, ['learn', '--lang', 'ko']);
+    expect(await shell.type('목표')).toBe(await shell.type('goal'));
+    expect(await shell.type('도움말'.normalize('NFD'))).toBe(await shell.type('help'));
+    await shell.type('건너뛰기');
+    expect(shell.prompt).toContain('1.2');
+    await shell.type('kafka-lab practice count-partitions --seed 1');
+    expect(await shell.type('답 99')).toContain('✗');
+    await shell.typeAll('종료', 'kafka-lab drill start 1 --seed 1');
+    expect(await shell.type('힌트')).toContain('힌트 1');
+    await shell.typeAll('kafka-lab drill quit', 'kafka-lab exam start example', '답 1', '다음');
+    expect(shell.prompt).toContain('2/');
+    await expect(shell.type('종료')).rejects.toThrow('the shell has ended');
+  });
+
+  test.each(['종료 1', 'echo 힌트', '답안'])('is not replaced in "%s"', (line) => {
+    expect(withEnglishPromptWord(line)).toBe(line);
   });
 });
