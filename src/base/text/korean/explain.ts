@@ -68,6 +68,7 @@ export const explainSentences = {
     '설명할 수 없는 내용입니다. --describe 출력의 한 줄이나 도구의 오류 메시지를 붙여 넣으세요',
   '{0} is not a partition such as orders-0, a group, a setting, an error or a term that kafka-lab knows':
     '"{0}"에 대한 설명이 없습니다. orders-0 같은 파티션이나 그룹, 설정, 오류, 용어를 입력하세요',
+  'The nearest terms: {0}': '가장 가까운 용어: {0}',
   '{0}. Did you mean: {1}?': '{0}. 비슷한 이름: {1}',
 
   'Java clients throw {0}. Its number in the protocol is {1}.':
@@ -103,7 +104,7 @@ export const explainSentences = {
   '{0}, and {1} ahead of the log': '{0}, 로그보다 {1} 앞섬',
   'More offsets with problems: {0} (kafka-lab explain {1})':
     '문제가 있는 오프셋이 {0}개 더 있습니다(kafka-lab explain {1})',
-  'State {0}, {1}, lag {2}.': '상태 {0}, {1}, 컨슈머 랙(lag) {2}.',
+  'State {0}, {1}, lag {2}.': '상태 {0}, {1}, Lag {2}.',
 
   // The last command.
   'No command has changed anything yet. Explain a word: kafka-lab explain isr':

@@ -1,5 +1,6 @@
 import { parsePartitionName } from '../../../base/protocol/topicPartition';
 import { printEnvelope } from '../../../base/text/envelope';
+import { isKorean, nameInKoreanQuery } from '../../../base/text/korean/queries';
 import { english, type Phrase } from '../../../base/text/phrase';
 import { fileSystem } from '../../../host/host';
 import { findPartition } from '../../../sim/model/findPartition';
@@ -20,6 +21,7 @@ import { configNames } from './glossary/configFacts';
 import { findName, findTerms, readTable, similarTerms, termMatcher } from './glossary/entries';
 import { ExampleCluster } from './glossary/exampleCluster';
 import { clientSettings } from './glossary/readers';
+import { KoreanSearch } from './glossary/search';
 import { settingPages } from './glossary/settings';
 import { printTerm, type TermAnswer, termAnswer } from './glossary/termPage';
 import { explainLine, isKnownLine } from './logLines/lines';
@@ -65,13 +67,9 @@ function refuseIfClusterIsHidden(): void {
 
 /** The name in a question ("what is the ISR?", "ISR이란") or in a setting with its value ("retention.ms=1000"). */
 function subjectOf(text: string): string {
-  // The second pattern matches the Korean endings 란, 이란, and 이/가/은/는 followed by 뭐, 뭔 or 무엇.
-  const patterns = [
-    /^what(?:'s| is| are) (?:an? |the )?(.+?)\??$/i,
-    /^(.+?)(?:\uc774?\ub780|[\uc774\uac00\uc740\ub294] (?:\ubb50|\ubb54|\ubb34\uc5c7)\S*)\??$/,
-    /^([a-z][\w.]+)=\S*$/,
-  ];
-  return patterns.map((pattern) => pattern.exec(text)?.[1]).find(Boolean) ?? text;
+  const patterns = [/^what(?:'s| is| are) (?:an? |the )?(.+?)\??$/i, /^([a-z][\w.]+)=\S*$/];
+  const name = isKorean(text) ? nameInKoreanQuery(text) : text;
+  return patterns.map((pattern) => pattern.exec(name)?.[1]).find(Boolean) ?? name;
 }
 
 /** A topic may share its name with a group or a term. Then the text explains both, and "topic NAME" only the topic. */
@@ -104,8 +102,7 @@ function isSettingName(context: CliContext, name: string): boolean {
  * @throws CliRefusal if the partition does not exist
  */
 async function explainName(context: CliContext, name: string, options: NameOptions): Promise<string | undefined> {
-  // The escapes spell 브로커, which is "broker" in Korean.
-  const brokerId = /^(?:broker|\ube0c\ub85c\ucee4) (\d{1,10})$/i.exec(name)?.[1];
+  const brokerId = /^broker (\d{1,10})$/i.exec(name)?.[1];
   const isPartition = looksLikePartition.test(name) && partitionExists(context, name);
   if (brokerId !== undefined || isPartition) refuseIfClusterIsHidden();
   if (brokerId !== undefined) {
@@ -133,17 +130,24 @@ async function explainName(context: CliContext, name: string, options: NameOptio
   }
   // `cluster` is the user's cluster. If there is none, it has the defaults of `kafka-lab init`.
   return ExampleCluster.use(context, (cluster) => {
-    const { id } = cluster.profile;
-    const found = findTerms(glossary, name);
-    const pages = settingPages(context.packageFolder, cluster, name, language);
+    const settingNames = () => {
+      const clientConfigs = clientSettings(readTable(context.packageFolder, 'settings'), cluster.profile.toolVersion);
+      return new Set([...configNames(cluster.profile.id), ...clientConfigs.keys()]);
+    };
+    const needsSearch = isKorean(name) && findTerms(glossary, name).length === 0;
+    const korean = needsSearch ? new KoreanSearch(context.packageFolder, glossary, settingNames()) : undefined;
+    const nearest = korean?.search(name);
+    const subject = nearest?.names[0] ?? name;
+    const found = findTerms(glossary, subject);
+    const pages = settingPages(context.packageFolder, cluster, subject, language);
     if (found.length === 0 && pages.length === 0) {
       if (looksLikePartition.test(name)) {
         requireCluster(context);
         // The partition does not exist, so this call throws a CliRefusal with the reason.
         existingPartition(context.open().view, parsePartitionName(name)!);
       }
-      const clientConfigs = clientSettings(readTable(context.packageFolder, 'settings'), cluster.profile.toolVersion);
-      const suggestions = similarTerms(glossary, new Set([...configNames(id), ...clientConfigs.keys()]), name);
+      const misspelled = similarTerms(glossary, settingNames(), name);
+      const suggestions = misspelled.length > 0 ? misspelled : (korean?.namesWithWordOf(name) ?? []);
       if (suggestions.length === 0) refuseIfClusterIsHidden();
       const unknown: Phrase = [
         '{0} is not a partition such as orders-0, a group, a setting, an error or a term that kafka-lab knows',
@@ -163,6 +167,10 @@ async function explainName(context: CliContext, name: string, options: NameOptio
     if (options.format === 'json') {
       printEnvelope(context.print, 'explain', Object.assign({ word: term }, ...pages.map(({ data }) => data)));
       return undefined;
+    }
+    if (nearest && !nearest.isExact) {
+      printer.printText(['The nearest terms: {0}', nearest.names.join(', ')]);
+      printer.printBlankLine();
     }
     if (term) printTerm(printer, term, cluster);
     for (const [index, page] of pages.entries()) {
