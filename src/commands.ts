@@ -1,5 +1,4 @@
 import { storedWords } from './base/secrets/storedWords';
-import { english } from './base/text/phrase';
 import { ColourCodes } from './base/text/visible';
 import { unlessFailed } from './base/unlessFailed';
 import { printNoticeForNodes } from './features/advice/explain/hints/notices';
@@ -8,6 +7,7 @@ import { bashScriptAround } from './features/common/command/bashScript';
 import { flushBeforeWait, pause, terminalColumns, wholeInput } from './features/common/command/commandStreams';
 import type { CliContext } from './features/common/command/context';
 import { runInTurn } from './features/common/command/inTurn';
+import { terminalTranslator } from './features/common/command/language';
 import { reportOldFile } from './features/common/command/oldFileHint';
 import { ownRows, printOwnMessage } from './features/common/command/ownText';
 import { useOwnReader } from './features/common/command/readCall';
@@ -180,6 +180,7 @@ async function runNamedCommand(name: string, argv: readonly string[], streams: S
   const keptEarlier = currentCommand().keptOldFile;
   // A prompt runs many commands with one state.
   Object.assign(currentCommand(), {
+    chosenLanguage: undefined,
     toolFailure: undefined,
     hasLoggedError: false,
     hasPrintedRecord: false,
@@ -212,7 +213,7 @@ async function runNamedCommand(name: string, argv: readonly string[], streams: S
     if (isTool || !['lab', 'learn'].includes(argv[0] ?? '')) noteRunInLab(words, exitCode);
     return exitCode;
   } catch (error) {
-    return reportFailure(error, streams, english);
+    return reportFailure(error, streams, terminalTranslator(streams));
   } finally {
     const hasUsedCluster = openSessions().length > 0;
     closeSessions();

@@ -6,6 +6,7 @@ import { reportFailure } from './features/common/command/reportFailure';
 import { mayConfuseWithRealKafka, warnOfRealTool } from './features/common/commandsOnPath/realToolHints';
 import { currentHost } from './host/host';
 import type { Pager } from './host/interfaces/terminal';
+import { currentCommand } from './host/process/commandState';
 import type { Streams } from './host/terminal/streams';
 import { clusterHome, currentPaths } from './storage/locations/clusterPaths';
 import { pathExists } from './storage/store/clusterFile';
@@ -34,6 +35,7 @@ export async function runCli(
   } catch (error) {
     return reportFailure(error, streams, userTranslator(context));
   } finally {
+    currentCommand().chosenLanguage = context.chosenLanguage;
     pager?.end((text) => streams.output.write(1, text));
     // The warning comes last, so that a long text does not push it off the screen.
     if (mayConfuseWithRealKafka(streams)) warnOfRealTool(context);

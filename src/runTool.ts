@@ -1,10 +1,10 @@
 import { LimitReached } from './base/jvm/limit';
-import { english } from './base/text/phrase';
 import { reachableCluster } from './features/common/command/commandEnvironment';
 import { pause, terminalColumns, withProgress } from './features/common/command/commandStreams';
 import type { CliContext } from './features/common/command/context';
 import { printHintLine } from './features/common/command/hint';
 import { LabOutput } from './features/common/command/labOutput';
+import { terminalTranslator } from './features/common/command/language';
 import { readRecorder } from './features/common/command/lastRead';
 import { toolInput } from './features/common/command/toolInput';
 import { toolWaits } from './features/common/command/toolWaits';
@@ -59,9 +59,10 @@ export async function runTool(
     watcher?.noteLine(2, missingReason ?? '');
     return 1;
   }
+  const translate = terminalTranslator(streams);
   // If the real release has no script for this tool, the hint shows the call with kafka-run-class.
   const hint = runClassHint(name, profile);
-  if (hint !== undefined && isTerminal(1)) printHintLine(streams, hint);
+  if (hint !== undefined && isTerminal(1)) printHintLine(streams, translate(hint));
   const pauseAfterHint = async (ms: number, isWoken?: () => boolean, sleep?: CommandState['sleep']) => {
     if (ms > 0 && watcher?.mayHintBeforeWait) await watcher.beforeWait();
     return pause(streams, ms, isWoken, sleep);
@@ -118,7 +119,7 @@ export async function runTool(
       return terminalColumns(streams);
     },
   };
-  return withProgress(streams, english, async () => tool(context)).finally(() => labOutput?.endFolding());
+  return withProgress(streams, translate, async () => tool(context)).finally(() => labOutput?.endFolding());
 }
 
 /** Lets hints and labs learn what the tool's clients do. */

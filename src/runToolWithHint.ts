@@ -1,7 +1,6 @@
-import { english } from './base/text/phrase';
 import { currentActivity } from './features/common/activity/current';
 import { ignoreFailedSearch, printHintLine, showsHints } from './features/common/command/hint';
-import { localized } from './features/common/command/language';
+import { localized, terminalTranslator } from './features/common/command/language';
 import { reportFailure } from './features/common/command/reportFailure';
 import { type NoteSearches, shortError, type ToolRun, ToolWatcher } from './features/common/command/toolWatcher';
 import { hintAtSimulation, mayConfuseWithRealKafka } from './features/common/commandsOnPath/realToolHints';
@@ -46,7 +45,7 @@ export async function runToolWithHint(
     return exitCode;
   } catch (error) {
     if (!(error instanceof NoClusterError)) throw error;
-    const exitCode = reportFailure(error, streams, english);
+    const exitCode = reportFailure(error, streams, terminalTranslator(streams));
     await watcher.atEnd(exitCode, undefined);
     return exitCode;
   }

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
+import { koreanVariants } from './koreanWords';
 import { pathsBelow } from './projectFiles';
 
 const projectFolder = resolve(import.meta.dirname, '..');
@@ -12,26 +13,6 @@ const vaguePhrases = [
   [/\b(?:is|are) told\b/i, 'gets, prints or reports'],
   [/\bwhat of (?:it|them) (?:is|are)\b/i, 'name the part'],
   [/\bso (?:many|much) as\b/i, 'at most, or the number'],
-] as const;
-
-/** Variants of Korean terms, and the term that the project uses. */
-const koreanVariants = [
-  [/카프카/, 'Kafka'],
-  [/주키퍼/, 'ZooKeeper'],
-  [/펜싱/, '차단'],
-  [/지표/, '메트릭'],
-  [/경보/, '알람'],
-  [/클린 리더 선출/, '클린 선출, 언클린 선출'],
-  [/선호 레플리카/, '선호 리더'],
-  [/복제본|복사본/, '레플리카, 사본'],
-  [/과반(?!수)/, '과반수'],
-  [/투표자/, '투표 노드'],
-  [/보관 기간/, '보존 기간'],
-  [/제한 시간|시간 ?제한/, '타임아웃'],
-  [/페치/, 'fetch'],
-  [/릴리스/, '버전'],
-  [/중지|크래시/, '정상 종료, 강제 종료, 비정상 종료, 일시 정지'],
-  [/[가-힣] id\b|(?<![\w.-])id[가-힣]/, 'ID'],
 ] as const;
 
 /** The paths below a folder of the project that match `ending`, relative to the project's folder. */
@@ -85,11 +66,16 @@ test('a camelCase name in backticks exists in the code, so that a rename leaves 
 });
 
 test('Korean texts use one term for one thing', () => {
+  // These files have what users may type, and what pipes keep.
+  const withVariants = /(?:synonyms\.yaml|(?:queries|promptWords|answerWords|released)\.ts)$/;
   const paths = [
     'README.ko.md',
-    ...filesIn('fixtures/labs', /\.ko\.md$/),
-    ...filesIn('fixtures/explain', /\.yaml$/),
+    ...filesIn('docs', /\.md$/),
+    ...filesIn('fixtures', /\.(?:ko\.md|yaml)$/),
     ...filesIn('src/base/text/korean', /\.ts$/),
   ];
-  expect(findings(paths, koreanVariants)).toEqual([]);
+  const found = findings(paths, koreanVariants);
+  const isAllowed = (finding: string) => withVariants.test(finding.split(':')[0]!);
+  expect(found.filter(isAllowed)).toContainEqual(expect.stringContaining('진행자 - write: 강사'));
+  expect(found.filter((finding) => !isAllowed(finding))).toEqual([]);
 });

@@ -97,7 +97,7 @@ describe.skipIf(!browserPath)('the page', () => {
     await visitor.waitForText(guide, '--under-min-isr-partitions');
     expect(await accessibilityProblems(page)).toEqual([]);
     await visitor.press('한국어');
-    await visitor.waitForText(guide, /핵심 코스가 끝났지만[\s\S]*실제 클러스터 작업 안내 읽기[^a-z]*[가-힣]/);
+    await visitor.waitForText(guide, /핵심 과정이 끝났지만[\s\S]*실제 클러스터 작업 안내 읽기[^a-z]*[가-힣]/);
   });
 
   test("gives lab 45 the brokers' files, their logs and sleep, and no picture", async () => {

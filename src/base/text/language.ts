@@ -1,4 +1,5 @@
 import { rewordedCheckSentences } from './korean/checkLines';
+import { releasedSentences } from './korean/released';
 import { korean, type Sentence } from './korean/sentences';
 import { createTranslator, english, type Translator } from './phrase';
 
@@ -29,16 +30,17 @@ function endsInConsonant(text: string, particle: string): boolean {
   return /[mn]/i.test(last) || (/[lLR]/.test(last) && !treatsRieulAsVowel);
 }
 
-/** The languages other than English, by their codes. A table of sentences is loaded when it is first used. */
-const translators = { ko: tableTranslator(() => korean, endsInConsonant) };
+type Rewordings = Readonly<Partial<Record<Sentence, string>>>;
 
-const checkTranslators = {
-  ko: tableTranslator(
-    () => korean,
-    endsInConsonant,
-    () => rewordedCheckSentences,
-  ),
-};
+/** The languages other than English, by their codes. A table of sentences is loaded when it is first used. */
+function translatorsWith(loadRewordings?: () => Rewordings) {
+  return { ko: tableTranslator(() => korean, endsInConsonant, loadRewordings) };
+}
+
+const translators = translatorsWith();
+const releasedTranslators = translatorsWith(() => releasedSentences);
+const checkTranslators = translatorsWith(() => rewordedCheckSentences);
+const releasedCheckTranslators = translatorsWith(() => ({ ...releasedSentences, ...rewordedCheckSentences }));
 
 type LanguageCode = keyof typeof translators;
 
@@ -51,7 +53,7 @@ export type Translations<Text> = { readonly [Code in LanguageCode]?: Text };
 function tableTranslator(
   loadTable: () => Readonly<Record<Sentence, string>>,
   needsConsonantForm?: typeof endsInConsonant,
-  loadRewordings?: () => Readonly<Partial<Record<Sentence, string>>>,
+  loadRewordings?: () => Rewordings,
 ): Translator {
   // An event that an older kafka-lab stored may have a sentence that is no longer in the table. It stays English.
   return createTranslator(
@@ -65,12 +67,17 @@ export function translationOf<Text>(entry: Translations<Text>, language = 'en'):
   return Object.hasOwn(translators, language) ? entry[language as LanguageCode] : undefined;
 }
 
+interface Wording {
+  /** The text goes to a pipe, which keeps the words of earlier releases. */
+  readonly isReleased?: boolean;
+}
+
 /** Returns the function that translates phrases. A language without translations gives English. */
-export function translatorFor(language: string | undefined): Translator {
-  return translationOf(translators, language) ?? english;
+export function translatorFor(language: string | undefined, { isReleased }: Wording = {}): Translator {
+  return translationOf(isReleased ? releasedTranslators : translators, language) ?? english;
 }
 
 /** Like `translatorFor`, with the wording of checks for labs and terminals. */
-export function checkTranslatorFor(language: string | undefined): Translator {
-  return translationOf(checkTranslators, language) ?? english;
+export function checkTranslatorFor(language: string | undefined, { isReleased }: Wording = {}): Translator {
+  return translationOf(isReleased ? releasedCheckTranslators : checkTranslators, language) ?? english;
 }

@@ -41,6 +41,8 @@ export interface CommandState {
   readonly workBudget?: WorkBudget | undefined;
   /** A tool ends if it logs an error after this much simulated time. */
   givesUpAfterMs?: number | undefined;
+  /** The --lang of the command that has just ended, for the lines that follow its output. */
+  chosenLanguage?: string | undefined;
   /** The file in which a migration has kept the old cluster. The command reports it at its end. */
   keptOldFile?: string | undefined;
   /** The exception with which a tool of Kafka has ended. */

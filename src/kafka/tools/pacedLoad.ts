@@ -1,4 +1,4 @@
-import { LimitReached } from '../../base/jvm/limit';
+import { TranslatedCommandError } from '../../base/text/translatedCommandError';
 import { awaited, type Waiting } from '../../base/waiting';
 import { spendWork, workUnitsPer } from '../../base/workBudget';
 import type { Pacing } from '../../sim/model/time';
@@ -110,9 +110,11 @@ export class PacedLoad {
     if (this.isAtLimit) {
       if (!(yield* this.flush())) return false;
       const { recordsText, bytesText } = this.limits;
-      throw new LimitReached(
-        `The producer has stopped, because one run can write at most ${recordsText} records or ${bytesText}`,
-      );
+      throw new TranslatedCommandError([
+        'The producer has stopped, because one run can write at most {0} records or {1}',
+        recordsText,
+        bytesText,
+      ]);
     }
     if (!this.movesClock || this.isInScript) spendWork(workUnitsPer.record + bytes * workUnitsPer.byte);
     if (!this.movesClock && this.records % recordsPerStopCheck === 0) yield* this.pause(1);

@@ -1,4 +1,5 @@
 import type { Profile } from '../../base/profiles/profile';
+import type { Message } from '../../base/text/phrase';
 import { notSimulated } from './notSimulated';
 import type { Tool } from './tool';
 import { toolsVersions } from './versions';
@@ -70,7 +71,9 @@ export function missingToolMessage(name: string, { toolVersion, kafkaVersion }: 
  * call the tool with kafka-run-class.
  * Undefined for other tools.
  */
-export function runClassHint(name: string, { toolVersion, kafkaVersion }: Profile): string | undefined {
+export function runClassHint(name: string, { toolVersion, kafkaVersion }: Profile): Message | undefined {
   const call = toolsVersions[toolVersion].toolsWithoutScript[name];
-  return call && `Kafka ${kafkaVersion} ships no ${name}: there it is called as ${call}`;
+  return call === undefined
+    ? undefined
+    : ['Kafka {0} ships no {1}: there it is called as {2}', kafkaVersion, name, call];
 }

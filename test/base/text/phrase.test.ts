@@ -20,9 +20,9 @@ describe('sentences in two languages', () => {
 
   test('are each in one table, so that no translation replaces another', () => {
     const folder = join(projectFolder, 'src/base/text/korean');
-    // The rewordings of checks are no part of `korean`: they replace its sentences on purpose.
+    // The rewordings and the released texts are no part of `korean`: they replace its sentences on purpose.
     const tables = namesIn(folder)
-      .filter((name) => name !== 'checkLines.ts')
+      .filter((name) => !['checkLines.ts', 'released.ts'].includes(name))
       .map((name) => readFileSync(join(folder, name), 'utf8'));
     const keys = tables.flatMap((table) => table.match(/^ {2}(?:'(?:\\.|[^'])*'|"[^"]*"|\w+):/gm) ?? []);
     expect(keys).toHaveLength(Object.keys(korean).length);

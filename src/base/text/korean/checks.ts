@@ -109,8 +109,8 @@ export const checkSentences = {
   'number of members of group {0}': '그룹 {0}의 멤버 수',
   'generation of group {0}': '그룹 {0}의 세대(generation)',
   'offset of {0} in group {1}': '그룹 {1}의 {0} 오프셋',
-  'lag of group {0}': '그룹 {0}의 컨슈머 랙(lag)',
-  'lag of group {0} at {1}': '{1}에서 그룹 {0}의 컨슈머 랙(lag)',
+  'lag of group {0}': '그룹 {0}의 Lag',
+  'lag of group {0} at {1}': '{1}에서 그룹 {0}의 Lag',
   'there is no group {0}': '그룹 {0}{이/가} 없음',
   'no consumer has joined it or committed an offset': '참여하거나 오프셋을 커밋한 컨슈머가 없음',
   'group {0} has committed no offset': '그룹 {0}{이/가} 커밋한 오프셋이 없음',
@@ -163,7 +163,7 @@ export const checkSentences = {
   'lost disk': '디스크 유실',
   restart: '재시작',
   'topic deletion': '토픽 삭제',
-  'isr below minimum': '최소 ISR 미달',
+  'isr below minimum': 'min ISR 미달',
   'unthrottled copy': '스로틀 없는 복제',
 
   // Reasons.
@@ -205,7 +205,7 @@ export const checkSentences = {
   'lost a member of its ISR': 'ISR에서 레플리카를 잃은',
   'gained a member of its ISR': 'ISR에 레플리카를 받아들인',
   'been without a leader': '리더를 잃은',
-  'become the active controller': '액티브 컨트롤러가 된',
+  'become the active controller': '활성 컨트롤러가 된',
   'been rejected as an outdated controller': '이전 컨트롤러라서 거부된',
   'been fenced': '차단된',
   'lost its registration': '등록 해제된',

@@ -153,7 +153,7 @@ export const clusterHelpSentences = {
   'port on this computer; 0 selects a free one': '이 컴퓨터에서 열 포트. 0이면 빈 포트를 고릅니다',
   'show no buttons that change the cluster': '클러스터를 바꾸는 버튼을 숨깁니다',
   'show the JMX metrics of the nodes and the lag of groups; problems come first':
-    '노드의 JMX 메트릭(문제 있는 것부터)과 그룹의 컨슈머 랙(lag)을 보여 줍니다',
+    '노드의 JMX 메트릭(문제 있는 것부터)과 그룹의 Lag을 보여 줍니다',
   'ids of brokers and controllers; default: all': '브로커와 컨트롤러의 ID. 생략하면 전부',
   "print a node's server.log; for a KRaft controller also its controller.log":
     '노드의 server.log를 출력합니다. KRaft 컨트롤러는 controller.log도 출력합니다',

@@ -56,11 +56,11 @@ export const composeAdviceSentences = {
   'To keep the records, see: kafka-lab explain': '레코드를 보존하는 방법: kafka-lab explain',
   'The repair below deletes all topics: {0}.': '아래 방법으로 고치면 모든 토픽이 삭제됩니다: {0}.',
   'The repair below can lose records.': '아래 방법으로 고치면 레코드가 유실될 수 있습니다.',
-  'On a copy, the repair below loses {0}.': '복사본에서 아래 방법을 시험하니 {0}{이/가} 유실되었습니다.',
+  'On a copy, the repair below loses {0}.': '사본에서 아래 방법을 시험하니 {0}{이/가} 유실되었습니다.',
   'docker compose up replaces {0}, and no volume keeps the data.':
     'docker compose up이 {0} 컨테이너를 새로 만드는데, 데이터를 보존할 볼륨이 없습니다.',
   'To keep the records, change the settings in the present containers instead (tested on a copy):':
-    '레코드를 보존하려면 지금의 컨테이너에서 설정을 바꾸세요(복사본에서 확인함):',
+    '레코드를 보존하려면 지금의 컨테이너에서 설정을 바꾸세요(사본에서 확인함):',
   'To keep the records, save them with kafka-console-consumer first, and write them again afterwards.':
     '레코드를 보존하려면 먼저 kafka-console-consumer로 저장해 두었다가 나중에 다시 쓰세요.',
 } as const;

@@ -64,7 +64,7 @@ export const copySentences = {
   'an offset of kafka-consumer-groups --describe, such as: {0}':
     'kafka-consumer-groups --describe의 오프셋 줄. 예: {0}',
   '{0} (group, topic, partition, current offset, log end offset, lag)':
-    '{0} (그룹, 토픽, 파티션, 현재 오프셋, 로그 끝 오프셋, 컨슈머 랙)',
+    '{0} (그룹, 토픽, 파티션, 현재 오프셋, 로그 끝 오프셋, Lag)',
   'a topic or a partition of kafka-topics --describe, such as: {0}':
     'kafka-topics --describe의 토픽 줄이나 파티션 줄(예: {0})',
   'the heading of kafka-consumer-groups --describe: {0} CONSUMER-ID HOST CLIENT-ID':

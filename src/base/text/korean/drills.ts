@@ -225,11 +225,11 @@ export const drillSentences = {
     '클러스터를 더 안전하게 만드는 조치이므로 변경 횟수에 넣지 않습니다.',
   'Part of a temporary measure, which is not counted.': '원래대로 되돌린 임시 조치이므로 변경 횟수에 넣지 않습니다.',
   'The solution does this and an earlier change in one command, so it is not counted.':
-    '모범 답안에서는 앞선 변경과 함께 명령 하나로 처리하는 작업이므로 변경 횟수에 넣지 않습니다.',
+    '해답에서는 앞선 변경과 함께 명령 하나로 처리하는 작업이므로 변경 횟수에 넣지 않습니다.',
   'Part of adding or replacing a broker, which is not counted.':
     '브로커를 추가하거나 교체하는 과정이므로 변경 횟수에 넣지 않습니다.',
   'Meanwhile:': '그사이에 일어난 일:',
-  'Counted changes: {0}. The solution needs {1}.': '계산된 변경: {0}건. 모범 답안은 {1}건입니다.',
+  'Counted changes: {0}. The solution needs {1}.': '계산된 변경: {0}건. 해답은 {1}건입니다.',
   '{0} and {1} more like it': '{0} 외 {1}개',
   'Commands that changed nothing: {0}': '아무것도 바꾸지 않은 명령: {0}개',
   '... and {0} more events': '... 외 이벤트 {0}개',

@@ -79,7 +79,7 @@ export const fileSentences = {
   '{0} reaches the cluster only while this runs: kafka-lab serve &':
     '{0} 접속은 다음 명령이 실행 중일 때만 됩니다: kafka-lab serve &',
   'Tab completes. Leave with exit or Ctrl-D.': 'Tab은 자동 완성, exit이나 Ctrl-D는 종료.',
-  'Short words: {0}': '짧은 명령: {0}',
+  'Short words: {0}': '짧은 명령: {0} (힌트, 다음, 종료처럼 한글로 입력해도 됩니다)',
   'Start here: {0}': '여기서 시작하세요: {0}',
   drill: '훈련',
   'no cluster yet': '클러스터 없음',
@@ -90,7 +90,7 @@ export const fileSentences = {
   'check the step, and say what is missing': '단계를 확인하고 남은 일 보기',
   'go on to the next step': '다음 단계로 이동',
   'take back the last change': '마지막 변경 되돌리기',
-  'show the alert again': '알림 다시 보기',
+  'show the alert again': '알람 다시 보기',
   'list the possible causes': '가능한 원인 목록 보기',
   'end the drill, and get the score': '훈련을 끝내고 점수 보기',
   'leave this shell': '셸 종료',
@@ -143,7 +143,7 @@ export const fileSentences = {
   'Nothing was run.': '아무것도 실행하지 않았습니다.',
   'Write two letters, such as ko.': 'ko처럼 영문자 두 개로 입력하세요.',
   'Wrote {0}. It contains your progress, the results of the checks, and your commands. Give it to your trainer.':
-    '{0}{을/를} 저장했습니다. 진행 상황, 검사 결과, 입력한 명령이 들어 있습니다. 진행자에게 제출하세요.',
+    '{0}{을/를} 저장했습니다. 진행 상황, 검사 결과, 입력한 명령이 들어 있습니다. 강사에게 제출하세요.',
   '--kafka-home and --with need --real': '--kafka-home과 --with에는 --real이 필요합니다',
   '--real needs --kafka-home, for the official tools':
     '--real에는 공식 도구의 위치를 알려 주는 --kafka-home이 필요합니다',

@@ -59,9 +59,9 @@ export const findingSentences = {
   'broker {0} cannot reach the leader, broker {1}': '브로커 {0}{이/가} 리더인 브로커 {1}에 접속하지 못함',
   "broker {0} does not get the controller's decisions": '브로커 {0}{이/가} 컨트롤러의 결정을 받지 못함',
   'the leader cannot add broker {0} to the ISR, because it reaches no active controller':
-    '리더가 액티브 컨트롤러에 접속하지 못해서 브로커 {0}{을/를} ISR에 넣을 수 없음',
+    '리더가 활성 컨트롤러에 접속하지 못해서 브로커 {0}{을/를} ISR에 넣을 수 없음',
   'a round trip from broker {0} to the leader takes {1} ms': '브로커 {0}에서 리더까지 왕복에 {1} ms가 걸림',
-  'no controller is active that could elect broker {0}': '브로커 {0}{을/를} 선출할 액티브 컨트롤러가 없음',
+  'no controller is active that could elect broker {0}': '브로커 {0}{을/를} 선출할 활성 컨트롤러가 없음',
   'it is catching up': '따라잡는 중',
 
   // Effects on applications, and risks.
@@ -70,7 +70,7 @@ export const findingSentences = {
     '{1}의 {0}에 상태를 기록할 수 없어서, 여기에 속한 트랜잭션은 시작하거나 끝낼 수 없습니다.',
   '{0} Transactional ids there: {1}.': '{0} 해당하는 트랜잭션 ID: {1}.',
   'The move of {0} waits: {1}.': '{0}의 재할당이 끝나지 않는 이유: {1}.',
-  'no controller is active that could end it': '재할당을 마칠 액티브 컨트롤러가 없음',
+  'no controller is active that could end it': '재할당을 마칠 활성 컨트롤러가 없음',
   'its new replicas are in sync, but the controller looks again only after an ISR change or a restart':
     '새 레플리카는 ISR에 있지만, 컨트롤러는 ISR이 바뀌거나 재시작이 있어야 이를 다시 확인함',
   'Risk: {0}': '위험: {0}',

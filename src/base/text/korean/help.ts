@@ -28,7 +28,7 @@ export const helpSentences = {
   'run a preferred or an unclean election': '선호 리더 선출이나 언클린 선출을 실행합니다',
   'All commands: kafka-lab --help    One command: kafka-lab help COMMAND':
     '전체 명령: kafka-lab --help    명령별 도움말: kafka-lab help 명령',
-  'begin the course, or go on with it': '코스를 시작하거나 이어서 합니다',
+  'begin the course, or go on with it': '학습 과정을 시작하거나 이어서 합니다',
   "All commands with descriptions, and all of Kafka's tools: kafka-lab help --all":
     '전체 명령 설명과 Kafka 도구 목록: kafka-lab help --all',
   'Main commands:': '주요 명령:',
@@ -101,13 +101,13 @@ export const helpSentences = {
   'go back to the beginning of this step': '현재 단계의 처음으로 돌아갑니다',
   'leave the lab; commands use your own cluster again': '실습에서 나갑니다. 이후 명령은 다시 내 클러스터를 사용합니다',
   'write a file for your trainer: your progress, the results of the checks, your commands':
-    '진행자에게 낼 제출 파일을 만듭니다(진행 상황, 검사 결과, 입력한 명령)',
+    '강사에게 낼 제출 파일을 만듭니다(진행 상황, 검사 결과, 입력한 명령)',
   'the number or id of a lab that you have begun; default: the current one':
     '시작한 적이 있는 실습의 번호 또는 ID. 생략하면 현재 실습',
   'your name; default: a terminal asks once, else your user name':
     '내 이름. 생략하면 터미널에서는 한 번 묻고, 그 밖에는 사용자 이름을 씁니다',
   'the file to write; default: NAME-LAB.json in this folder': '저장할 파일. 생략하면 이 폴더의 이름-실습.json',
-  'for trainers: show the results of a class in one table': '진행자용: 학습자들의 결과를 표 하나로 보여 줍니다',
+  'for trainers: show the results of a class in one table': '강사용: 학습자들의 결과를 표 하나로 보여 줍니다',
   'files from learners, or folders with such files': '학습자의 제출 파일 또는 제출 파일이 든 폴더',
   'text for people, csv for spreadsheets, json for scripts':
     'text는 사람이 읽는 용도, csv는 스프레드시트용, json은 스크립트용',

@@ -8,8 +8,8 @@ export const learnSentences = {
   'let kafka-lab do the step': '이 단계를 kafka-lab에 맡기고 넘어가기',
   'begin the step again': '단계를 처음부터 다시 하기',
   'show the task again': '문제 다시 보기',
-  'take the course, or go on with it': '코스를 시작하거나 이어서 하기',
-  'show the whole course, and choose': '전체 코스를 보고 고르기',
+  'take the course, or go on with it': '학습 과정을 시작하거나 이어서 하기',
+  'show the whole course, and choose': '전체 과정을 보고 고르기',
   'your own cluster': '내 클러스터',
   'the cluster of lab {0}': '실습 {0}의 클러스터',
   'the cluster of the exercise': '연습 문제의 클러스터',
@@ -21,13 +21,13 @@ export const learnSentences = {
   'lab {0}': '실습 {0}',
   'practice {0}/{1}': '연습 {0}/{1}',
   'exam {0}/{1}': '시험 {0}/{1}',
-  'Go on with the course: {0}': '코스 이어서 하기: {0}',
+  'Go on with the course: {0}': '학습 과정 이어서 하기: {0}',
   'To end this task for good: kafka-lab exam next': '이 문제 끝내기(되돌릴 수 없음): kafka-lab exam next',
   'back to your lab: kafka-lab lab start {0}': '하던 실습으로 돌아가기: kafka-lab lab start {0}',
   'you are back in lab {0}. Show its step: kafka-lab lab': '{0}번 실습으로 돌아왔습니다. 현재 단계 보기: kafka-lab lab',
   'Start your first drill: find the cause of an incident': '첫 훈련 시작: 장애 원인 찾기',
   'You know the cause from the core path. The choices: kafka-lab drill causes':
-    '원인은 핵심 코스에서 배운 것 중 하나입니다. 후보 보기: kafka-lab drill causes',
+    '원인은 핵심 과정에서 배운 것 중 하나입니다. 후보 보기: kafka-lab drill causes',
   'Repeat the exercises that are due': '복습할 연습 문제 풀기',
   'Practise what lab {0} has taught': '실습 {0}에서 배운 내용 연습하기',
   'Practise what lab {0} and earlier labs have taught': '실습 {0} 및 이전 실습에서 배운 내용 연습하기',
@@ -36,7 +36,7 @@ export const learnSentences = {
   'Read the page for real clusters': '실제 클러스터 작업 안내 읽기',
   'show what you can do now, and what you have missed': '지금까지 배운 것과 놓친 것 보기',
   'show the page for real clusters; a pipe gets Markdown': '실제 클러스터 작업 안내 보기. 파이프에는 Markdown으로 출력',
-  'You are at the end of the core path, but you skipped labs.': '핵심 코스가 끝났지만 건너뛴 실습이 있습니다.',
+  'You are at the end of the core path, but you skipped labs.': '핵심 과정이 끝났지만 건너뛴 실습이 있습니다.',
   'You can now:': '이제 할 수 있는 일:',
   'read the leaders and ISRs of a topic, and write and read its records':
     '토픽의 리더와 ISR 확인하기, 레코드 쓰고 읽기',
@@ -60,11 +60,11 @@ export const learnSentences = {
   'Continue the exam': '시험 이어서 보기',
   'Continue the drill': '훈련 이어서 하기',
   'Lab {0}, step {1} of {2}: {3}': '실습 {0}, {2}단계 중 {1}단계: {3}',
-  'Core path: {0} of {1} labs.': '핵심 코스: 실습 {1}개 중 {0}개 완료.',
+  'Core path: {0} of {1} labs.': '핵심 과정: 실습 {1}개 중 {0}개 완료.',
   'Questions due: {0}.': '복습할 질문 {0}개.',
   'Exercises due: {0}.': '복습할 연습 문제 {0}개.',
   'Your course is in {0}. Go on with it: kafka-lab learn':
-    '진행 중인 코스는 {0} 폴더에 있습니다. 이어서 하기: kafka-lab learn',
+    '진행 중인 학습 과정은 {0} 폴더에 있습니다. 이어서 하기: kafka-lab learn',
   'your work in {0} is not included. To hand it in, open a terminal there and run: kafka-lab lab hand-in --all':
     '{0} 폴더의 학습 기록은 포함되지 않습니다. 제출하려면 그 폴더에서 터미널을 열고 실행하세요: kafka-lab lab hand-in --all',
   Back: '뒤로',
@@ -72,20 +72,20 @@ export const learnSentences = {
   '{0} finished': '{0}개 완료',
   'Next: {0}': '다음: {0}',
   'Press Enter to begin, or type skip, menu or quit.':
-    'Enter를 누르면 시작합니다. 건너뛰기는 skip, 전체 코스는 menu, 종료는 quit.',
+    'Enter를 누르면 시작합니다. 건너뛰기는 skip, 전체 과정은 menu, 종료는 quit.',
   'The menu needs a terminal. List the labs: kafka-lab lab list':
     '메뉴는 터미널에서만 쓸 수 있습니다. 실습 목록 보기: kafka-lab lab list',
   'To go on later, in any folder: kafka-lab learn': '나중에 어느 폴더에서든 이어서 할 수 있습니다: kafka-lab learn',
   'If your shell does not find it: {0}': '셸이 명령을 찾지 못하면: {0}',
-  'Your course was in {0}, which has no labs now.': '코스를 진행하던 {0} 폴더에 지금은 실습 기록이 없습니다.',
-  'The course goes on with your work in {0}': '{0} 폴더의 학습 기록으로 코스를 이어 갑니다',
+  'Your course was in {0}, which has no labs now.': '학습 과정을 진행하던 {0} 폴더에 지금은 실습 기록이 없습니다.',
+  'The course goes on with your work in {0}': '{0} 폴더의 학습 기록으로 학습 과정을 이어 갑니다',
   'Run kafka-lab learn on a terminal. Or set KAFKA_LAB_HOME to {0}, and run:':
     '터미널에서 kafka-lab learn을 실행하세요. 또는 KAFKA_LAB_HOME을 {0} 경로로 설정하고 실행하세요:',
   'This prompt stays in its folder until you leave it. {0}':
     '이 프롬프트는 종료할 때까지 현재 폴더의 기록을 씁니다. {0}',
   '"{0}" does not apply here. These do: {1}': '여기서는 {0} 명령을 쓸 수 없습니다. 쓸 수 있는 명령: {1}',
   'Your turn. Press Enter to go on with the course, or q to quit.':
-    '이제 직접 해 보세요. Enter를 누르면 코스로 이어지고, q를 누르면 끝납니다.',
+    '이제 직접 해 보세요. Enter를 누르면 학습 과정으로 이어지고, q를 누르면 끝납니다.',
   'You have done this step. Enter goes on.': '이미 마친 단계입니다. Enter를 누르면 다음으로 넘어갑니다.',
   'Commands now use the cluster of this drill. Begin with this command:':
     '이제 명령은 훈련용 클러스터에서 실행됩니다. 이 명령으로 시작하세요:',

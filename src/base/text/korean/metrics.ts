@@ -23,7 +23,7 @@ export const metricSentences = {
   'registered brokers that are not fenced': '등록된 브로커 중 차단되지 않은 브로커',
   'partitions whose leader is not the preferred leader': '현재 리더가 선호 리더가 아닌 파티션',
   'the largest lag among the follower replicas of the broker, in records':
-    '브로커의 팔로워 레플리카 중 가장 큰 랙(lag, 레코드 수)',
+    '브로커의 팔로워 레플리카 중 가장 큰 Lag(레코드 수)',
   '1 at the active controller, 0 at the others': '활성 컨트롤러는 1, 나머지는 0',
   'partitions whose ISR is exactly min.insync.replicas': 'ISR 크기가 min.insync.replicas와 같은 파티션',
   'partitions that are being reassigned': '재할당 중인 파티션',

@@ -53,7 +53,7 @@ export const practiceSentences = {
   'The answer is not {0}.': '{0}{은/는} 답이 아닙니다.',
   'an empty value': '빈 값',
   unset: '미설정',
-  '{2} has lost acknowledged records': '{2}에서 확인 응답을 받은 레코드가 유실되었습니다',
+  '{2} has lost acknowledged records': '{2}에서 성공 응답을 받은 레코드가 유실되었습니다',
   'the topic {2} was deleted': '{2} 토픽이 삭제되었습니다',
   'the topic {0} was created': '{0} 토픽이 만들어졌습니다',
   'the records of {2} before offset {1} were deleted': '{2}에서 오프셋 {1} 이전의 레코드가 삭제되었습니다',

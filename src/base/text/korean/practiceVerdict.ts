@@ -6,7 +6,7 @@ export const practiceVerdictSentences = {
     'ISR이 min.insync.replicas보다 작아져 acks=all 쓰기를 받지 못하는 순간이 생겼습니다.',
   'A broker was killed instead of being shut down cleanly.': '브로커를 정상 종료하지 않고 강제 종료했습니다.',
   'A partition went offline.': '파티션이 오프라인이 되었습니다.',
-  'Acknowledged records were lost.': '확인 응답을 받은 레코드가 유실되었습니다.',
+  'Acknowledged records were lost.': '성공 응답을 받은 레코드가 유실되었습니다.',
   'A value of its own does not follow later changes of the default.':
     '값을 따로 지정하면 나중에 기본값이 바뀌어도 따라가지 않습니다.',
   'A replication throttle is still set.': '복제 스로틀이 남아 있습니다.',

@@ -41,6 +41,7 @@ import { statusSentences } from './status';
 import { storySentences } from './story';
 import { terminalSentences } from './terminal';
 import { toleranceSentences } from './tolerance';
+import { toolLimitSentences } from './toolLimits';
 import { toolReasonSentences } from './toolReasons';
 import { tourSentences } from './tour';
 import { verdictSentences } from './verdicts';
@@ -57,6 +58,7 @@ export const korean = {
   ...checkSentences,
   ...explainSentences,
   ...findingSentences,
+  ...toolLimitSentences,
   ...toolReasonSentences,
   ...slipSentences,
   ...harmSentences,

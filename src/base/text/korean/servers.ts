@@ -62,7 +62,7 @@ export const serverSentences = {
   'number of brokers; their ids skip 101 to 199, which the controllers get':
     '브로커 수. 컨트롤러가 쓰는 ID 101~199는 건너뜁니다',
   'number of times that a partition was without a leader or under its minimum':
-    '파티션이 리더를 잃거나 최소 ISR을 채우지 못한 횟수',
+    '파티션이 리더를 잃거나 min ISR을 채우지 못한 횟수',
   '{0} stopped brokers {1} at once: {2}': '{0} 명령이 브로커 {1}{을/를} 한꺼번에 종료함: {2}',
   '{0} came too early, because broker {1} was not back in sync: {2}':
     '브로커 {1}{이/가} ISR에 복귀하기 전에 {0} 명령을 너무 일찍 실행함: {2}',

@@ -27,7 +27,7 @@ export const siteSentences = {
     '링크로 받은 클러스터입니다. 현재 상태와 문제는 이 명령으로 봅니다:',
   'Learn how Kafka keeps data safe': 'Kafka가 데이터 유실을 막는 원리 배우기',
   'The labs of the core path guide you step by step, and check your work.':
-    '핵심 코스의 실습이 한 단계씩 안내하고 결과를 검사합니다.',
+    '핵심 과정의 실습이 한 단계씩 안내하고 결과를 검사합니다.',
   'Put this command at the prompt': '이 명령을 프롬프트에 입력',
 
   // The story of the first visit.
@@ -80,9 +80,9 @@ export const siteSentences = {
   'Skip to lab 1': '건너뛰고 실습 1 시작',
 
   // The lists of labs and drills.
-  'Core path': '핵심 코스',
+  'Core path': '핵심 과정',
   'Each lab has its own cluster. The core path takes one evening. The tracks have all labs.':
-    '실습마다 클러스터가 따로 있습니다. 핵심 코스는 하루 저녁이면 끝납니다. 전체 실습은 트랙별로 나뉘어 있습니다.',
+    '실습마다 클러스터가 따로 있습니다. 핵심 과정은 하루 저녁이면 끝납니다. 전체 실습은 트랙별로 나뉘어 있습니다.',
   '{0} of {1} done': '{1}개 중 {0}개 완료',
   'needs the installed tool': '설치 필요',
   'Start lab {0}: {1}': '실습 {0} 시작: {1}',

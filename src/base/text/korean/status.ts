@@ -83,7 +83,7 @@ export const statusSentences = {
   Group: '그룹',
   State: '상태',
   Members: '멤버',
-  Lag: '랙(lag)',
+  Lag: 'Lag',
   'no coordinator': '코디네이터 없음',
   Controller: '컨트롤러',
   Votes: '투표',

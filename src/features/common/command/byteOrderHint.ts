@@ -1,8 +1,8 @@
 import { toText } from '../../../base/bytes';
-import { translatorFor } from '../../../base/text/language';
 import type { Message, Phrase } from '../../../base/text/phrase';
 import type { Streams } from '../../../host/terminal/streams';
 import { printHintLine } from './hint';
+import { terminalTranslator } from './language';
 
 /** The marks, decoded as Latin-1 or as UTF-8. */
 const utf16Mark = /^(?:\u00ff\u00fe|\u00fe\u00ff|\ufffd\ufffd.?\0)/s;
@@ -16,7 +16,7 @@ const utf8Mark = /^(?:\u00ef\u00bb\u00bf|\ufeff)/;
 export function hintAtByteOrderMark(streams: Streams, start: string | Uint8Array, path?: string): void {
   const text = typeof start === 'string' ? start : toText(start.subarray(0, 3), 'latin1');
   const hint = hintFor(text, path ?? ['Standard input']);
-  if (hint) printHintLine(streams, translatorFor(streams.language ?? 'en')(hint));
+  if (hint) printHintLine(streams, terminalTranslator(streams)(hint));
 }
 
 function hintFor(text: string, name: Phrase): Message | undefined {

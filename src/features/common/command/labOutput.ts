@@ -1,9 +1,9 @@
-import { translatorFor } from '../../../base/text/language';
 import { fittedOutput } from '../../../base/text/tabs';
 import { currentCommand } from '../../../host/process/commandState';
 import type { Streams } from '../../../host/terminal/streams';
 import { currentActivity } from '../activity/current';
 import { terminalColumns } from './commandStreams';
+import { terminalTranslator } from './language';
 import { printOwnMessage } from './ownText';
 
 const warning = /^\[.*?\] WARN (.*)$/;
@@ -15,10 +15,7 @@ export class LabOutput {
   private readonly shownWarnings = new Set<string>();
   private foldedCount = 0;
 
-  private constructor(
-    private readonly streams: Streams,
-    private readonly language: string,
-  ) {}
+  private constructor(private readonly streams: Streams) {}
 
   /** Call it only if standard error is a terminal. */
   static ifForLearner(streams: Streams): LabOutput | undefined {
@@ -26,7 +23,7 @@ export class LabOutput {
     const activity = currentActivity();
     const isInDrill = streams.hidesHints;
     if (KAFKA_LAB_NO_HINTS || (activity.clusterId === undefined && !isInDrill && !KAFKA_LAB_PROMPT)) return undefined;
-    return new LabOutput(streams, activity.language() ?? streams.language ?? 'en');
+    return new LabOutput(streams);
   }
 
   /** The text to print for a line of the tool. Undefined for a warning that the terminal shows already. */
@@ -46,7 +43,7 @@ export class LabOutput {
   /** Says how many warnings were left out. */
   endFolding(): void {
     if (this.foldedCount > 0) {
-      const text = translatorFor(this.language)(['repeated warnings left out: {0}', this.foldedCount]);
+      const text = terminalTranslator(this.streams)(['repeated warnings left out: {0}', this.foldedCount]);
       printOwnMessage(this.streams, `kafka-lab: ${text}`);
     }
     this.foldedCount = 0;

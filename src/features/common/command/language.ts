@@ -1,9 +1,11 @@
 import { translatorFor } from '../../../base/text/language';
-import { type Phrase, type Translator, withSentences } from '../../../base/text/phrase';
+import { english, type Phrase, type Translator, withSentences } from '../../../base/text/phrase';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { currentCommand } from '../../../host/process/commandState';
-import { activityIn } from '../activity/current';
+import type { Streams } from '../../../host/terminal/streams';
+import { activityIn, currentActivity } from '../activity/current';
 import type { CliContext } from './context';
+import { keepsOldText } from './oldText';
 
 /**
  * The text of a phrase in the user's language. A phrase that is a plain string is the same in all languages. To
@@ -14,9 +16,14 @@ export function localized(context: CliContext, phrase: Phrase): string {
 }
 
 export function userTranslator(context: CliContext): Translator {
-  const translate = translatorFor(userLanguage(context));
+  const translate = outputTranslator(context, userLanguage(context));
   const { replacedSentences } = context;
   return replacedSentences ? (phrase) => translate(withSentences(phrase, replacedSentences)) : translate;
+}
+
+/** Like `translatorFor`, but a pipe gets the words of earlier releases. */
+export function outputTranslator(context: CliContext, language: string | undefined): Translator {
+  return translatorFor(language, { isReleased: keepsOldText(context) });
 }
 
 /** The language of --lang, or else of the activity, of `shell --lang`, or of the locale. */
@@ -28,6 +35,17 @@ export function userLanguage(context: CliContext): string {
     context.language ??
     'en'
   );
+}
+
+/** Translates our own lines on standard error without a context, as in Kafka's tools. A pipe gets English. */
+export function terminalTranslator(streams: Streams): Translator {
+  if (!streams.isTerminal(2)) return english;
+  return (phrase) => {
+    const { chosenLanguage, environment } = currentCommand();
+    const language =
+      chosenLanguage ?? unlessFailed(() => currentActivity().language()) ?? environment.KAFKA_LAB_PROMPT_LANG;
+    return translatorFor(language ?? streams.language)(phrase);
+  };
 }
 
 function languageOfActivity(context: CliContext): string | undefined {

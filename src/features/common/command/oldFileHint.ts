@@ -1,12 +1,12 @@
-import { translatorFor } from '../../../base/text/language';
 import { currentCommand } from '../../../host/process/commandState';
 import type { Streams } from '../../../host/terminal/streams';
 import { printHintLine } from './hint';
+import { terminalTranslator } from './language';
 
 /** Says on a terminal that a migration has removed something, and where the old file is. */
 export function reportOldFile(streams: Streams): void {
   const command = currentCommand();
-  const text = translatorFor(streams.language ?? 'en')([
+  const text = terminalTranslator(streams)([
     'converting this cluster hid values that may be passwords. A snapshot keeps the old file with them: {0}',
     command.keptOldFile!,
   ]);

@@ -1,6 +1,5 @@
 import { DeadlineReached } from '../../../base/deadline';
-import { translatorFor } from '../../../base/text/language';
-import type { Translator } from '../../../base/text/phrase';
+import type { Message, Translator } from '../../../base/text/phrase';
 import { NoClusterError } from '../../../host/files/fileErrors';
 import { currentCommand } from '../../../host/process/commandState';
 import { interruptedExitCode } from '../../../host/process/exitCodes';
@@ -9,19 +8,20 @@ import { InputInterrupted, type Streams } from '../../../host/terminal/streams';
 import { failureText } from '../../../storage/sessions/failureText';
 import { openSessions } from '../../../storage/sessions/openSessions';
 import { withLabAdvice } from './labAdvice';
+import { terminalTranslator } from './language';
 import { withWayBack } from './noCluster';
 import { printOwnMessage } from './ownText';
 
 /** Prints the error that ended a command, and returns the exit code. */
 export function reportFailure(error: unknown, streams: Streams, translate: Translator): number {
-  const { isTerminal, language } = streams;
+  const { isTerminal } = streams;
   if (error instanceof BrokenPipeError) return 0;
   if (error instanceof DeadlineReached) return error.signal;
   if (error instanceof InputInterrupted) return interruptedExitCode;
   if (error instanceof NoClusterError && isTerminal(2)) {
     const isNamed = currentCommand().environment.KAFKA_LAB_HOME;
     const message = isNamed ? error.phrase : withWayBack(['There is no cluster here. Create one with: kafka-lab init']);
-    printOwnMessage(streams, translatorFor(language ?? 'en')(message));
+    printOwnMessage(streams, translate(message));
     return 1;
   }
   for (const line of failureText(error, openSessions(), currentCommand().environment.KAFKA_LAB_DEBUG !== undefined))
@@ -30,9 +30,11 @@ export function reportFailure(error: unknown, streams: Streams, translate: Trans
 }
 
 /** Returns the exit code of a command whose standard output could not be written. */
-export function reportLostOutput({ output }: Streams, writeError: string, exitCode: number): number {
-  const note = exitCode === 0 ? '. Any changes that the command made are saved' : '';
-  output.printMessage(`kafka-lab: standard output cannot be written (${writeError}): some of its text is lost${note}`);
+export function reportLostOutput(streams: Streams, writeError: string, exitCode: number): number {
+  const { output } = streams;
+  const lost: Message = ['kafka-lab: standard output cannot be written ({0}): some of its text is lost', writeError];
+  const message: Message = exitCode === 0 ? ['{0}. Any changes that the command made are saved', lost] : lost;
+  output.printMessage(terminalTranslator(streams)(message));
   output.flush();
   return exitCode === 0 ? 1 : exitCode;
 }

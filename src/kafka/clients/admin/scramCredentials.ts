@@ -1,5 +1,4 @@
 import { toBytes, toText } from '../../../base/bytes';
-import { LimitReached } from '../../../base/jvm/limit';
 import { currentPlatform } from '../../../base/platform';
 import type {
   DescribeUserScramCredentialsResult,
@@ -7,6 +6,7 @@ import type {
   ScramCredentialUpsertion,
 } from '../../../base/protocol/messages/security';
 import type { ScramMechanism } from '../../../base/protocol/security';
+import { TranslatedCommandError } from '../../../base/text/translatedCommandError';
 import type { Waiting } from '../../../base/waiting';
 import { spendWork, workUnitsPer } from '../../../base/workBudget';
 import { maxIterations } from '../../../sim/cluster/scram';
@@ -90,7 +90,10 @@ export function saltedCredential(
   salt = secureRandomText(random),
 ): ScramCredentialUpsertion {
   if (iterations > maxCalculatedIterations)
-    throw new LimitReached(`This asks for ${iterations} iterations, but a password can have at most 1,000,000.`);
+    throw new TranslatedCommandError([
+      'This asks for {0} iterations, but a password can have at most 1,000,000.',
+      iterations,
+    ]);
   spendWork(iterations * workUnitsPer.hashIteration);
   const [digest, length] = digests[mechanism];
   const saltedPassword = currentPlatform().algorithms.pbkdf2(digest, password, salt, iterations, length);

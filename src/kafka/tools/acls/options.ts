@@ -1,4 +1,3 @@
-import { LimitReached } from '../../../base/jvm/limit';
 import {
   type AclEntry,
   type AclOperation,
@@ -7,6 +6,7 @@ import {
   aclOperations,
   type PatternType,
 } from '../../../base/protocol/security';
+import { TranslatedCommandError } from '../../../base/text/translatedCommandError';
 import { type CommandLine, parseCommandLine } from '../../parsing/commandLine';
 import { parseKeyValues } from '../../parsing/keyValues';
 import type { BootstrapOptions, ParseOutcome } from '../../parsing/parseOutcome';
@@ -123,9 +123,10 @@ function requireFewCombinations(line: Line, resources: readonly AclResource[]): 
     unique(line.texts(`${kind}-principal`)).length * readHosts(line, `${kind}-host`).length;
   const count = resources.length * (pairCount('allow') + pairCount('deny'));
   if (count > maxCombinations)
-    throw new LimitReached(
-      `This asks for ${count} combinations of resource, principal and host, but a command can have at most 10,000.`,
-    );
+    throw new TranslatedCommandError([
+      'This asks for {0} combinations of resource, principal and host, but a command can have at most 10,000.',
+      count,
+    ]);
 }
 
 function readOperationAcls(line: Line, resources: readonly AclResource[]): readonly RequestedAcls[] {

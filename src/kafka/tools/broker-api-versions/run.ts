@@ -1,7 +1,7 @@
 import { throwableText } from '../../../base/jvm/exception';
 import { javaHashOrder, javaStringHash } from '../../../base/jvm/hashOrder';
-import { LimitReached } from '../../../base/jvm/limit';
 import type { MetadataResponseBroker } from '../../../base/protocol/messages/metadata';
+import { TranslatedCommandError } from '../../../base/text/translatedCommandError';
 import type { Waiting } from '../../../base/waiting';
 import { LegacyAdminClient } from '../../clients/legacyAdminClient';
 import { nodeText } from '../../clients/nodeText';
@@ -39,7 +39,9 @@ function* run(context: ToolContext, { bootstrapServer, commandConfig }: BrokerAp
   }
   // LimitReached ends a command that kafka-lab does not simulate, here an endless wait.
   if (brokers.length === 0)
-    throw new LimitReached('the metadata of this broker lists no brokers. The real tool waits until it lists one');
+    throw new TranslatedCommandError([
+      'the metadata of this broker lists no brokers. The real tool waits until it lists one',
+    ]);
   for (const broker of javaHashOrder(brokers, nodeHash)) {
     const brokerApis = yield* client.apiVersions(broker);
     const answer = brokerApis.ok

@@ -1,7 +1,7 @@
 import { throwableText } from '../../../base/jvm/exception';
-import { LimitReached } from '../../../base/jvm/limit';
 import type { EndpointType } from '../../../base/protocol/fields';
 import type { DescribeClusterBroker } from '../../../base/protocol/messages/metadata';
+import { TranslatedCommandError } from '../../../base/text/translatedCommandError';
 import type { Waiting } from '../../../base/waiting';
 import { describeCluster, unregisterBroker } from '../../clients/admin/cluster';
 import type { AdminClient } from '../../clients/adminClient';
@@ -36,7 +36,7 @@ function* run(context: ToolContext, options: ClusterOptions): Waiting<void> {
     case 'api-versions':
       return yield* printApiVersions(context, admin);
     case 'unregister-controller':
-      throw new LimitReached('kafka-cluster unregister-controller is not simulated');
+      throw new TranslatedCommandError(['kafka-cluster unregister-controller is not simulated']);
     case 'unregister':
       // Only 2.8 accepts this command without --id. Its Scala code converts the missing id to 0.
       yield* getOrExecutionException(() => unregister(context, admin, options.brokerId ?? 0));

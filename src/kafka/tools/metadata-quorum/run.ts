@@ -1,5 +1,5 @@
-import { LimitReached } from '../../../base/jvm/limit';
 import { parseUuid } from '../../../base/jvm/uuid';
+import { TranslatedCommandError } from '../../../base/text/translatedCommandError';
 import type { Waiting } from '../../../base/waiting';
 import { describeCluster } from '../../clients/admin/cluster';
 import { addRaftVoter, describeMetadataQuorum, removeRaftVoter } from '../../clients/admin/quorum';
@@ -47,7 +47,8 @@ function* run(context: ToolContext, options: MetadataQuorumOptions): Waiting<voi
       const { controllerId, dryRun, unregisters } = options;
       const directoryId = parseUuid(options.controllerDirectoryId);
       if (!directoryId.ok) throw exitError(`Failed to parse --controller-directory-id: ${directoryId.error.message}`);
-      if (unregisters && !dryRun) throw new LimitReached('--unregister is not simulated. Nothing was removed.');
+      if (unregisters && !dryRun)
+        throw new TranslatedCommandError(['--unregister is not simulated. Nothing was removed.']);
       if (!dryRun) yield* getOrExecutionException(() => removeRaftVoter(admin, controllerId, directoryId.value));
       context.out(
         `${dryRun ? 'DRY RUN of removing' : 'Removed'}${gapAfterVerb}KRaft controller ${controllerId} ` +

@@ -1,6 +1,6 @@
 import { javaHashMapOrder } from '../../../base/jvm/hashOrder';
-import { LimitReached } from '../../../base/jvm/limit';
 import { failure } from '../../../base/protocol/errors';
+import { TranslatedCommandError } from '../../../base/text/translatedCommandError';
 import type { Waiting } from '../../../base/waiting';
 import { describeFeatures } from '../../clients/admin/features';
 import { listGroups } from '../../clients/admin/groups';
@@ -76,6 +76,6 @@ function* runAction(context: ToolContext, kind: GroupKind, options: OtherGroupsO
         );
       return 0;
     default:
-      throw new LimitReached(`kafka-${kind}-groups --${options.action}: no ${kind} groups are simulated`);
+      throw new TranslatedCommandError(['kafka-{0}-groups --{1}: no {0} groups are simulated', kind, options.action]);
   }
 }

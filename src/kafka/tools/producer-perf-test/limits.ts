@@ -1,4 +1,5 @@
-import { LimitReached } from '../../../base/jvm/limit';
+import type { Message } from '../../../base/text/phrase';
+import { TranslatedCommandError } from '../../../base/text/translatedCommandError';
 import { spendWork, workUnitsPer } from '../../../base/workBudget';
 import { readText } from '../../clients/configDef';
 import { type LoadLimits, loadLimits } from '../pacedLoad';
@@ -25,11 +26,11 @@ export function checkLimits(
 ): void {
   const bytes = Math.round(numRecords * recordBytes);
   const seconds = throughput > 0 ? numRecords / throughput : 0;
-  const refusal = (excess: string) => new LimitReached(`This asks for ${excess}. Nothing was written.`);
+  const refusal = (excess: Message) => new TranslatedCommandError(['This asks for {0}. Nothing was written.', excess]);
   if (numRecords > limits.records)
-    throw refusal(`${numRecords} records, but one run can write at most ${limits.recordsText}`);
-  if (bytes > limits.bytes) throw refusal(`${bytes} bytes, but one run can write at most ${limits.bytesText}`);
-  if (seconds > maxSeconds) throw refusal(`${Math.round(seconds)} seconds, but one run can last at most 10,000`);
+    throw refusal(['{0} records, but one run can write at most {1}', numRecords, limits.recordsText]);
+  if (bytes > limits.bytes) throw refusal(['{0} bytes, but one run can write at most {1}', bytes, limits.bytesText]);
+  if (seconds > maxSeconds) throw refusal(['{0} seconds, but one run can last at most 10,000', Math.round(seconds)]);
   if (numRecords > 0 && bytes >= 0) spendWork(numRecords * workUnitsPer.record + bytes * workUnitsPer.byte);
 }
 
@@ -53,6 +54,8 @@ export function growthCheck({ bytesOnDisk }: Pick<ToolContext, 'bytesOnDisk'>): 
     const size = bytesOnDisk();
     firstSize ??= size;
     if (size - firstSize > maxGrowthBytes && (index >= loadLimits.records || sentBytes > loadLimits.bytes))
-      throw new LimitReached("The producer has stopped, because one run can add at most 2 GB to the cluster's file");
+      throw new TranslatedCommandError([
+        "The producer has stopped, because one run can add at most 2 GB to the cluster's file",
+      ]);
   };
 }

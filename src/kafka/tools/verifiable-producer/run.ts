@@ -3,6 +3,7 @@ import { untilDeadline } from '../../../base/deadline';
 import type { JavaException } from '../../../base/jvm/exception';
 import { LimitReached } from '../../../base/jvm/limit';
 import { javaDoubleText } from '../../../base/jvm/numbers';
+import { TranslatedCommandError } from '../../../base/text/translatedCommandError';
 import type { Waiting } from '../../../base/waiting';
 import { spendWork, workUnitsPer } from '../../../base/workBudget';
 import { ProducerClient } from '../../clients/producer/producerClient';
@@ -88,7 +89,9 @@ function* produce(context: ToolContext, options: VerifiableProducerOptions): Wai
   const plannedMs = isEndless ? Number.POSITIVE_INFINITY : (1000 * maxMessages) / throughput;
   const pacing = throughput > 0 || isEndless ? yield* choosePacing(context, options.properties, plannedMs) : undefined;
   if (isEndless && !canBeStopped(pacing))
-    throw new LimitReached('A simulated producer cannot run forever. Set --max-messages to at most 1,000,000.');
+    throw new TranslatedCommandError([
+      'A simulated producer cannot run forever. Set --max-messages to at most 1,000,000.',
+    ]);
   if (!canBeStopped(pacing)) spendWork(maxMessages * workUnitsPer.record);
   const { clock } = context.environment;
   const printEvent = (name: string, fields: object = {}) => {

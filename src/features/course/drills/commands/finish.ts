@@ -1,5 +1,4 @@
 import { printEnvelope } from '../../../../base/text/envelope';
-import { translatorFor } from '../../../../base/text/language';
 import { english } from '../../../../base/text/phrase';
 import { activeLab } from '../../../../storage/locations/clusterPaths';
 import { drillLabId, isDrillRunning } from '../../../../storage/locations/drillFolder';
@@ -8,6 +7,7 @@ import { confirm } from '../../../common/command/ask';
 import { hintAtWayBack } from '../../../common/command/clusterSwitch';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { isBesideGuide } from '../../../common/command/guide';
+import { outputTranslator } from '../../../common/command/language';
 import { keepsOldText } from '../../../common/command/oldText';
 import type { FormatOption } from '../../../common/command/output';
 import { showPages } from '../../labs/commands/pages';
@@ -44,11 +44,11 @@ export async function finishDrill(context: CliContext, { format, giveUp, full }:
   const { catalog, file } = DrillCatalog.ofFile(context.packageFolder, path);
   const host = hostWithProgress(context, moves);
   const attempt = { file, seed, level, moves, release };
-  const result = await scoreAttempt(host, catalog, attempt, translatorFor(language));
+  const translate = outputTranslator(context, language);
+  const result = await scoreAttempt(host, catalog, attempt, translate);
   if (context.isInteractive && !giveUp && format !== 'json') await confirmEarlyEnd(context, result);
   if (format === 'json') printEnvelope(context.print, 'drill-result', resultData(result, hints.length));
-  else if (isBesideGuide(context))
-    context.out(translatorFor(language)(['The guide shows the score and the debriefing.']));
+  else if (isBesideGuide(context)) context.out(translate(['The guide shows the score and the debriefing.']));
   else if (!keepsOldText(context) && !full) await printSummary(context, language, result, hints.length);
   else printDebriefing(context, await DrillPrinter.create(context, language), result, hints.length);
   const markdown = await MarkdownPrinter.create(language);

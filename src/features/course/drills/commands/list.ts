@@ -12,7 +12,7 @@ import { maxLevel } from '../incident/scenario';
 import { type DrillRecord, RunningDrill } from '../playing/runningDrill';
 import { resultIdOf } from '../scoring/resultId';
 import { type PastResult, pastResults } from '../scoring/results';
-import { DrillPrinter } from './printer';
+import { DrillPrinter, drillTextFor } from './printer';
 
 export interface ListOptions extends FormatOption {
   readonly lang?: string;
@@ -112,7 +112,9 @@ export function drillOnTerminal(context: CliContext): DrillRecord | undefined {
 /** `kafka-lab drill causes` */
 export async function listCauses(context: CliContext, options: ListOptions): Promise<void> {
   const language = options.lang ?? userLanguage(context);
-  const causes = currentCatalog(context).causes(language);
+  const causes = currentCatalog(context)
+    .causes(language)
+    .map(({ cause, title }) => ({ cause, title: drillTextFor(context, title) }));
   if (options.format === 'json') return printEnvelope(context.print, 'drill-causes', causes);
   const printer = await DrillPrinter.create(context, language);
   const record = drillOnTerminal(context);

@@ -1,10 +1,12 @@
 import { wrapLine } from '../../../../base/text/columns';
-import { translatorFor } from '../../../../base/text/language';
+import { withReleasedDrillPassages } from '../../../../base/text/korean/released';
 import { markdownLines } from '../../../../base/text/markdownLines';
 import { loadPaint, type Paint } from '../../../../base/text/paint';
 import type { Phrase, Translator } from '../../../../base/text/phrase';
 import { tableLines } from '../../../../base/text/table';
 import type { CliContext } from '../../../common/command/context';
+import { outputTranslator } from '../../../common/command/language';
+import { keepsOldText } from '../../../common/command/oldText';
 import { forLearner } from '../../../common/command/promptWords';
 import { ShownCommands } from '../../../common/command/shownCommands';
 import { heightOf } from '../../labs/commands/pages';
@@ -29,7 +31,7 @@ export class DrillPrinter {
     readonly paint: Paint,
     readonly language: string,
   ) {
-    this.translate = forLearner(context, translatorFor(language));
+    this.translate = forLearner(context, outputTranslator(context, language));
     this.columns = Math.max(20, Math.min(maxColumns, context.columns || maxColumns));
   }
 
@@ -78,7 +80,8 @@ export class DrillPrinter {
   }
 
   markdown(text: string): void {
-    this.lines(...markdownLines(this.shown.inMarkdown(text), this.columns, this.paint), ...this.shown.takeNote());
+    const shownText = this.shown.inMarkdown(drillTextFor(this.context, text));
+    this.lines(...markdownLines(shownText, this.columns, this.paint), ...this.shown.takeNote());
   }
 
   commands(commands: readonly string[]): void {
@@ -90,6 +93,11 @@ export class DrillPrinter {
     const cells = (row: readonly Phrase[]) => row.map((cell) => this.translate(cell));
     this.lines(...tableLines(this.paint, cells(head), () => rows.map(cells), this.context.columns));
   }
+}
+
+/** A text of a drill's file. A pipe gets its released words. */
+export function drillTextFor(context: CliContext, text: string): string {
+  return keepsOldText(context) ? withReleasedDrillPassages(text) : text;
 }
 
 /** A duration as minutes and seconds, such as "12:05". */

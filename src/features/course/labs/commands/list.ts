@@ -1,9 +1,8 @@
 import { printEnvelope } from '../../../../base/text/envelope';
-import { translatorFor } from '../../../../base/text/language';
 import { loadPaint } from '../../../../base/text/paint';
 import type { Canvas } from '../../../common/command/canvas';
 import type { CliContext } from '../../../common/command/context';
-import { localized, userLanguage } from '../../../common/command/language';
+import { localized, outputTranslator, userLanguage } from '../../../common/command/language';
 import { printOtherFolders } from '../../../common/command/noCluster';
 import { keepsOldText } from '../../../common/command/oldText';
 import type { FormatOption } from '../../../common/command/output';
@@ -31,7 +30,7 @@ export async function list(
   warnIfNoOwnLab(context, labs);
   warnOfDamagedLabs(context);
   if (options.format === 'json') return printEnvelope(context.print, 'labs', labs.map(labJson));
-  const translate = translatorFor(language);
+  const translate = outputTranslator(context, language);
   const canvas: Canvas = { paint: await loadPaint(context.colour), translate, columns: context.columns };
   const linesOf = keepsOldText(canvas) || options.all ? courseLines : currentTrackLines;
   for (const line of linesOf(labs, canvas, context.wallClock())) context.out(line);

@@ -67,7 +67,8 @@ export class LabPrinter {
     protected readonly paint: Paint,
     protected readonly attempt: LabAttempt,
   ) {
-    this.translate = forLearner(context, checkTranslatorFor(attempt.progress.language));
+    const wording = { isReleased: keepsOldText(context) };
+    this.translate = forLearner(context, checkTranslatorFor(attempt.progress.language, wording));
     this.isBesideGuide = isBesideGuide(context);
     this.columns = Math.max(minColumns, Math.min(maxColumns, context.columns || maxColumns));
   }

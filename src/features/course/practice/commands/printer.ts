@@ -1,12 +1,11 @@
 import { wrapLine } from '../../../../base/text/columns';
 import { printEnvelope } from '../../../../base/text/envelope';
-import { translatorFor } from '../../../../base/text/language';
 import { markdownLines } from '../../../../base/text/markdownLines';
 import { loadPaint, type Paint } from '../../../../base/text/paint';
 import { english, type Phrase, type Translator } from '../../../../base/text/phrase';
 import { isPractising } from '../../../../storage/locations/practiceFolder';
 import type { CliContext } from '../../../common/command/context';
-import { userLanguage } from '../../../common/command/language';
+import { outputTranslator, userLanguage } from '../../../common/command/language';
 import type { FormatOption } from '../../../common/command/output';
 import { forLearner } from '../../../common/command/promptWords';
 import { isAtPrompt } from '../../../common/command/shellOffer';
@@ -37,7 +36,8 @@ export class RoundPrinter {
     private readonly isJson: boolean,
   ) {
     this.columns = context.columns || 80;
-    this.translate = isJson ? translatorFor(language) : forLearner(context, translatorFor(language));
+    const translate = outputTranslator(context, language);
+    this.translate = isJson ? translate : forLearner(context, translate);
   }
 
   static async of(context: CliContext, round: Round, format?: FormatOption['format']): Promise<RoundPrinter> {
