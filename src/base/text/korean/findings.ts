@@ -180,6 +180,12 @@ export const findingSentences = {
   'The cause for {0}:': '{0}의 원인:',
   '{0} The topic exists, and keeps its replicas: kafka-lab explain {1}-0':
     '{0} 토픽이 이미 있어서 파일을 고쳐도 레플리카는 그대로입니다: kafka-lab explain {1}-0',
+  'No controller can be elected, because these lack controller.quorum.voters: {0}. A static quorum needs it.':
+    '정적 쿼럼에 필요한 controller.quorum.voters가 다음 노드에 없어서 컨트롤러를 선출할 수 없습니다: {0}',
+  'the running controllers lack controller.quorum.voters, which a static quorum needs':
+    '실행 중인 컨트롤러에 정적 쿼럼이 요구하는 controller.quorum.voters가 없음',
+  'Put controller.quorum.voters back into their settings, and restart them.':
+    '컨트롤러 설정에 controller.quorum.voters를 다시 넣고 재시작하세요.',
   'The quorum has no majority: it needs {0} of {1} voters, but {2}. No leader, ISR or topic can change.':
     '쿼럼이 과반수를 잃었습니다. 투표 노드 {1}대 중 {0}대가 필요합니다({2}). 리더, ISR, 토픽을 바꿀 수 없습니다.',
   '{0} Every write to {1} fails, because {2} is below {3}.':

@@ -77,7 +77,7 @@ export const refusalSentences = {
   'its disk belonged to broker {0}': '디스크가 {0}번 브로커의 것이었음',
   'another session still had its id': '같은 ID의 세션이 남아 있었음',
   'it lacked controller.quorum.voters, which a static quorum needs':
-    '정적 쿼럼에 필요한 controller.quorum.voters가 없었습니다',
+    '정적 쿼럼에 필요한 controller.quorum.voters가 없었음',
   'it could not reach ZooKeeper': 'ZooKeeper에 접속하지 못했음',
   'another process had locked {0}': '다른 프로세스가 {0} 디렉터리를 잠갔음',
   'another process had port {0}': '다른 프로세스가 {0} 포트를 쓰고 있었음',

@@ -1,6 +1,5 @@
 import type { Message } from '../../../base/text/phrase';
-import { voters } from '../../../sim/cluster/kraft/quorum';
-import { lacksVoterList } from '../../../sim/cluster/kraft/voterList';
+import { unelectableVoters, voters } from '../../../sim/cluster/kraft/quorum';
 import { hasProcess } from '../../../sim/model/liveness';
 import type { ClusterView } from '../../../sim/model/turn';
 
@@ -15,8 +14,7 @@ function reasonIn(view: ClusterView): Message {
   const all = voters(view);
   const isMajority = (some: typeof all) => some.length > all.length / 2;
   const running = all.filter(({ process }) => process === 'running');
-  if (isMajority(running) && running.every((voter) => lacksVoterList(view, voter)))
-    return ['no running controller has controller.quorum.voters'];
+  if (unelectableVoters(view).length > 0) return ['no running controller has controller.quorum.voters'];
   if (isMajority(running)) return ['too few controllers reach each other for a majority'];
   if (isMajority(all.filter(hasProcess))) return ['a majority needs a controller that is frozen'];
   return ['too few controllers are running for a majority'];

@@ -1,7 +1,7 @@
 import { coordinatorPartition } from '../../../base/jvm/murmur2';
 import { partitionText } from '../../../base/protocol/topicPartition';
 import { countPhrase, joinPhrases, type Phrase } from '../../../base/text/phrase';
-import { voters } from '../../../sim/cluster/kraft/quorum';
+import { unelectableVoters, voters } from '../../../sim/cluster/kraft/quorum';
 import type { Partition } from '../../../sim/model/cluster';
 import { knowledgeOf } from '../../../sim/model/knowledge';
 import { isLinked } from '../../../sim/model/linkedNodes';
@@ -16,7 +16,14 @@ import { presentReason } from './replicaReasons';
 
 /** What a problem of the cluster does to applications. `--format json` prints these fields. */
 export interface Effect {
-  readonly kind: 'no-majority' | 'no-zookeeper' | 'no-commits' | 'no-transactions' | 'waiting-move' | 'changed-id';
+  readonly kind:
+    | 'no-majority'
+    | 'no-voter-list'
+    | 'no-zookeeper'
+    | 'no-commits'
+    | 'no-transactions'
+    | 'waiting-move'
+    | 'changed-id';
   /** The voters that are missing, or the affected groups, transactional ids, partitions or broker. */
   readonly names: readonly string[];
   readonly text: Phrase;
@@ -36,6 +43,7 @@ export function clusterEffects(view: StoredCluster): readonly Effect[] {
   const moving = [...view.reassigningPartitions()].flat().slice(0, maxNamed);
   return [
     ...lostMajority(view),
+    ...missingVoterLists(view),
     ...replacedBrokers(view).map(
       ({ old, text }): Effect => ({
         kind: 'changed-id',
@@ -67,6 +75,7 @@ export function moveEffects(view: StoredCluster, partition: Partition): readonly
 export function metadataOutage(view: StoredCluster): readonly Effect[] {
   return [
     ...lostMajority(view),
+    ...missingVoterLists(view),
     ...zooKeeperNotes(view).map((text): Effect => ({ kind: 'no-zookeeper', names: [], text })),
   ];
 }
@@ -95,6 +104,15 @@ export function lostMajority(view: StoredCluster): readonly Effect[] {
     joinPhrases(states, '{0}, {1}')!,
   ];
   return [{ kind: 'no-majority', names, text }];
+}
+
+function missingVoterLists(view: StoredCluster): readonly Effect[] {
+  const names = unelectableVoters(view).map(({ id }) => String(id));
+  const text: Phrase = [
+    'No controller can be elected, because these lack controller.quorum.voters: {0}. A static quorum needs it.',
+    names.join(', '),
+  ];
+  return names.length > 0 ? [{ kind: 'no-voter-list', names, text }] : [];
 }
 
 /** What partitions of one topic do to the groups or transactions that they store. Empty for a user's topic. */

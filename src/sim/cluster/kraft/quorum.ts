@@ -99,6 +99,14 @@ function hasMajority(view: ClusterView): boolean {
   return hasPossibleLeader(view, voters(view));
 }
 
+/** The running voters, if they are a majority, but all of them lack controller.quorum.voters. */
+export function unelectableVoters(view: ClusterView): readonly ClusterNode[] {
+  const all = voters(view);
+  const running = all.filter(isRunning);
+  const hasCandidate = running.some((voter) => isCandidate(view, voter));
+  return hasCandidate || running.length <= all.length / 2 || hasQuorum(view) ? [] : running;
+}
+
 /**
  * The quorum has a live leader and a majority, so metadata can change. `activeController()` has a value even if the
  * quorum is lost. Its `lostSinceMs` is then the time at which the quorum lost its leader or its majority.

@@ -21,6 +21,7 @@ test.each(['3.9-kraft', '4.3-kraft'])(
     await restartWithoutVoters(user, 'broker', 1);
     expect((await statusOf(user)).brokers[0].process).toBe('stopped');
     expect(await user.ok('kafka-lab log 1 --level ERROR')).toContain(timeoutError);
+    expect(await user.ok('kafka-lab explain')).toContain('it lacked controller.quorum.voters');
 
     await user.ok(`kafka-lab init --seed 7 --force --profile ${profile} --dynamic-quorum`);
     await restartWithoutVoters(user, 'broker', 1);
@@ -36,7 +37,7 @@ test('controllers without the voters elect one that has them, and none of their 
   expect(await leader()).toMatch(/LeaderId: +102/);
 
   await user.ok('kafka-lab broker stop 1', 'kafka-lab controller stop 102', 'kafka-lab clock advance 1m');
-  expect(await user.ok('kafka-lab status')).toContain('Controller: none');
+  expect((await statusOf(user)).effects).toMatchObject([{ kind: 'no-voter-list', names: ['101', '103'] }]);
   const sinceStart = (await user.ok('kafka-lab log 103')).split('Kafka Server started').at(-1);
   expect(sinceStart).not.toContain('ProspectiveState');
   const { stderr } = await user.run('kafka-lab broker start 1');
@@ -44,6 +45,13 @@ test('controllers without the voters elect one that has them, and none of their 
 
   await user.ok('kafka-lab controller stop 101', 'kafka-lab controller start 102', 'kafka-lab verify');
   expect(await leader()).toMatch(/LeaderId: +102/);
+});
+
+test('explain proves that the missing voters keep the controllers from an election', async () => {
+  const user = new User();
+  await user.ok('kafka-lab init --seed 7');
+  for (const id of [101, 102, 103]) await restartWithoutVoters(user, 'controller', id);
+  expect(await user.ok('kafka-lab explain')).toMatch(/proved on a copy: the running controllers lack/);
 });
 
 const withoutVoters = (text: string) => text.replaceAll(/VOTERS: .*/g, 'BOOTSTRAP_SERVERS: k1:9093,k2:9093,k3:9093');

@@ -1,6 +1,8 @@
 import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { atOnce } from '../../../../base/waiting';
 import { updateContainer } from '../../../../sim/cluster/containers/storedProject';
+import { unelectableVoters, voters } from '../../../../sim/cluster/kraft/quorum';
+import { votersText } from '../../../../sim/cluster/newNodes';
 import { missingBytes } from '../../../../sim/log/partialCopy';
 import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
 import { throttledFetchRate } from '../../../../sim/log/replicationThrottle';
@@ -44,6 +46,7 @@ export interface Suspect {
         | 'frozen'
         | 'changed-id'
         | 'missing-broker'
+        | 'no-voter-list'
         | 'throttle'
         | 'forgotten-move'
         | 'few-replicas'
@@ -68,19 +71,20 @@ export interface Suspect {
 export function suspectsFor(view: StoredCluster, { kind, partition, topic, broker }: Symptom): readonly Suspect[] {
   // The cause is an event of the past, which no trial can remove.
   if (kind === 'group-offset') return [];
-  const voters = downVoters(view);
+  const stoppedVoters = downVoters(view);
   const ids = partition && involvedIds(view, partition, kind);
   const isInvolved = ({ id }: ClusterNode) => ids?.includes(id) ?? (broker ?? id) === id;
   const nodes = view.nodes().filter((node) => (isBroker(node) && isInvolved(node)) || node.id === broker);
   const replaced = replacedBrokers(view).filter(({ old }) => isInvolved(old));
-  const isVoter = ({ id }: ClusterNode) => voters.some((voter) => voter.id === id);
+  const isVoter = ({ id }: ClusterNode) => stoppedVoters.some((voter) => voter.id === id);
   const absent = nodes.filter(
     (node) => absenceOf(view, partition, node.id) && !isVoter(node) && !replaced.some(({ old }) => old.id === node.id),
   );
   return [
     ...view.faults().flatMap((fault) => suspectOf(view, faultObstacle(view, parseFault(fault), absent))),
     ...suspectOf(view, zooKeeperObstacle(view)),
-    ...voters.flatMap((node) => voterSuspect(view, node)),
+    ...stoppedVoters.flatMap((node) => voterSuspect(view, node)),
+    ...voterListSuspect(view),
     ...absent.flatMap((node) => brokerSuspect(view, node, partition)),
     ...nodes.filter(isBroker).flatMap((node) => addressSuspect(view, node)),
     ...replaced.map((each) => idSuspect(view, each)),
@@ -180,6 +184,25 @@ function voterSuspect(view: StoredCluster, node: ClusterNode): readonly Suspect[
       ? { ...suspect, text: ['{0}, so the quorum has no majority', suspect.text] }
       : suspect,
   );
+}
+
+/** The trial gives one controller the list again. Only the user has the file with the right addresses. */
+function voterListSuspect(view: StoredCluster): readonly Suspect[] {
+  const nodes = unelectableVoters(view);
+  const [first] = nodes;
+  if (!first) return [];
+  const properties = { ...first.properties, 'controller.quorum.voters': votersText(voters(view)) };
+  const apply = (copy: ClusterSession) =>
+    copy.change(trialCause, (turn) => turn.emit({ type: 'NodeConfigRecord', id: first.id, properties }));
+  return [
+    {
+      kind: 'no-voter-list',
+      nodes: nodes.map(({ id }) => id),
+      text: ['the running controllers lack controller.quorum.voters, which a static quorum needs'],
+      advice: ['Put controller.quorum.voters back into their settings, and restart them.'],
+      removal: [{ kind: 'change', apply }],
+    },
+  ];
 }
 
 function brokerSuspect(view: StoredCluster, node: ClusterNode, partition: Partition | undefined): readonly Suspect[] {
