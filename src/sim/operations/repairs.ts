@@ -1,4 +1,7 @@
+import { voters } from '../cluster/kraft/quorum';
 import { repairLink } from '../cluster/linkChanges';
+import { votersText } from '../cluster/newNodes';
+import type { ClusterNode } from '../model/cluster';
 import { type Fault, type LinkGroup, parseFault } from '../model/faults';
 import { hasProcess, isController } from '../model/liveness';
 import { faultRecord } from '../model/records';
@@ -50,4 +53,10 @@ function isFaultOf(view: ClusterView, fault: Fault, target: RepairTarget): boole
     (fault.other === 'controllers' && isControllerNode(end)) ||
     (end === 'controllers' && isControllerNode(fault.other));
   return (fault.node === target.node && leadsTo(target.other)) || (fault.node === target.other && leadsTo(target.node));
+}
+
+/** For a trial: gives a controller controller.quorum.voters again, without the restart that Kafka needs. */
+export function restoreVoterList(turn: Turn, { id, properties }: ClusterNode): void {
+  const listed = { ...properties, 'controller.quorum.voters': votersText(voters(turn)) };
+  turn.emit({ type: 'NodeConfigRecord', id, properties: listed });
 }

@@ -1,8 +1,7 @@
 import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { atOnce } from '../../../../base/waiting';
 import { updateContainer } from '../../../../sim/cluster/containers/storedProject';
-import { unelectableVoters, voters } from '../../../../sim/cluster/kraft/quorum';
-import { votersText } from '../../../../sim/cluster/newNodes';
+import { unelectableVoters } from '../../../../sim/cluster/kraft/quorum';
 import { missingBytes } from '../../../../sim/log/partialCopy';
 import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
 import { throttledFetchRate } from '../../../../sim/log/replicationThrottle';
@@ -13,7 +12,7 @@ import { endpointText, hostKind } from '../../../../sim/model/listeners';
 import { isBroker } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { startContainers, stopContainers } from '../../../../sim/operations/containers';
-import { endFault } from '../../../../sim/operations/repairs';
+import { endFault, restoreVoterList } from '../../../../sim/operations/repairs';
 import { brokersPhrase } from '../../../../sim/story/basicEvents';
 import { Reachability } from '../../../../sim/story/reachability';
 import { zooKeeperReturn } from '../../../../sim/story/zooKeeperFailure';
@@ -71,19 +70,19 @@ export interface Suspect {
 export function suspectsFor(view: StoredCluster, { kind, partition, topic, broker }: Symptom): readonly Suspect[] {
   // The cause is an event of the past, which no trial can remove.
   if (kind === 'group-offset') return [];
-  const stoppedVoters = downVoters(view);
+  const voters = downVoters(view);
   const ids = partition && involvedIds(view, partition, kind);
   const isInvolved = ({ id }: ClusterNode) => ids?.includes(id) ?? (broker ?? id) === id;
   const nodes = view.nodes().filter((node) => (isBroker(node) && isInvolved(node)) || node.id === broker);
   const replaced = replacedBrokers(view).filter(({ old }) => isInvolved(old));
-  const isVoter = ({ id }: ClusterNode) => stoppedVoters.some((voter) => voter.id === id);
+  const isVoter = ({ id }: ClusterNode) => voters.some((voter) => voter.id === id);
   const absent = nodes.filter(
     (node) => absenceOf(view, partition, node.id) && !isVoter(node) && !replaced.some(({ old }) => old.id === node.id),
   );
   return [
     ...view.faults().flatMap((fault) => suspectOf(view, faultObstacle(view, parseFault(fault), absent))),
     ...suspectOf(view, zooKeeperObstacle(view)),
-    ...stoppedVoters.flatMap((node) => voterSuspect(view, node)),
+    ...voters.flatMap((node) => voterSuspect(view, node)),
     ...voterListSuspect(view),
     ...absent.flatMap((node) => brokerSuspect(view, node, partition)),
     ...nodes.filter(isBroker).flatMap((node) => addressSuspect(view, node)),
@@ -191,9 +190,7 @@ function voterListSuspect(view: StoredCluster): readonly Suspect[] {
   const nodes = unelectableVoters(view);
   const [first] = nodes;
   if (!first) return [];
-  const properties = { ...first.properties, 'controller.quorum.voters': votersText(voters(view)) };
-  const apply = (copy: ClusterSession) =>
-    copy.change(trialCause, (turn) => turn.emit({ type: 'NodeConfigRecord', id: first.id, properties }));
+  const apply = (copy: ClusterSession) => copy.change(trialCause, (turn) => restoreVoterList(turn, first));
   return [
     {
       kind: 'no-voter-list',
