@@ -203,5 +203,13 @@ describe.runIf(hasScript)('kafka-lab shell (skipped where there is no script of 
     child!.stdin!.write(ctrlC);
     await terminal.prompt();
     expect(await terminal.type('echo $? still $word')).toContain('\n130 still here\n');
+    await terminal.type('pause() { sh -c "echo be\'gun\'; exec sleep 100"; }');
+    for (const rest of ['; word=wrong', '|| word=wrong', '; (touch wrong)']) {
+      child!.stdin!.write(`pause ${rest}\n`);
+      await terminal.shows('begun');
+      child!.stdin!.write(ctrlC);
+      await terminal.prompt();
+      expect(await terminal.type('echo $? $word wrong* $(shopt -p extdebug)')).toContain('\n130 here wrong* shopt -u');
+    }
   });
 });

@@ -153,11 +153,15 @@ async function waitAndForwardSignals(start: () => ChildProcess): Promise<number 
 /**
  * The program of the bash behind the prompt. It reads each line with the last exit code from descriptor 201. After the
  * line, it writes the exit code, the folder and the exported variables to descriptor 200. After Ctrl-C, a DEBUG trap
- * leaves the running functions one by one, and then all loops of the line.
+ * leaves the running functions one by one, and then all loops of the line. Only with extdebug can that trap also skip
+ * the command before which it runs. extdebug changes the options -E and -T, so they are restored. At the head of a
+ * `for`, the trap only skips the round, because bash would miscount the loops and end this program.
  */
 const promptProgram = `exec 200>&3 201<&4 3>&- 4<&-; shopt -s expand_aliases
 _kl_return() { return "$1"; }
-_kl_leave='if [ "\${FUNCNAME-}" ]; then return 130; else trap - DEBUG; _kl_code=130; continue 9999; fi'
+_kl_leave='if [ "$BASH_SUBSHELL" != 0 ]; then exit 130; elif [ "\${FUNCNAME-}" ]; then return 130
+  elif [[ $BASH_COMMAND == "for "* ]]; then false; else trap - DEBUG; _kl_code=130; ! continue 9999; fi'
+_kl_interrupt='_kl_flags=\${_kl_flags-\${-//[!ET]}}; shopt -s extdebug; trap "$_kl_leave" DEBUG; eval "$_kl_leave"'
 _kl_report() {
   local _kl_name IFS=$'\\n'
   printf '%s\\0' "$_kl_code" "$PWD"
@@ -165,8 +169,9 @@ _kl_report() {
   printf '\\0'
 }
 while { trap '' INT; [ -z "\${_kl_code-}" ] || _kl_report >&200
+  [ -z "\${_kl_flags+1}" ] || { shopt -u extdebug; set +ET \${_kl_flags:+-$_kl_flags}; unset _kl_flags; }
   IFS= read -r _kl_code <&201 && IFS= read -r -d '' _kl_line <&201 &&
-  trap 'trap "$_kl_leave" DEBUG; eval "$_kl_leave"' INT; } 2>/dev/null; do
+  trap "$_kl_interrupt" INT; } 2>/dev/null; do
   { _kl_return "$_kl_code" && :; } 2>/dev/null; eval "$_kl_line"; { _kl_code=$?; } 2>/dev/null
 done`;
 
