@@ -38,3 +38,6 @@ export const namespaceOptions: readonly string[] = ['-rnpf', '--kill-child', '--
 
 /** Whether strace is installed, and the system lets a user trace programs and create namespaces. */
 export const canTrace = (): boolean => spawnSync('unshare', [...namespaceOptions, 'strace', 'true']).status === 0;
+
+/** Whether a user can mount a small file system that only the test sees. */
+export const canMount = (): boolean => spawnSync('unshare', ['-rm', 'true']).status === 0;

@@ -99,6 +99,10 @@ export interface BashScript {
   newSleeper(nowMs: () => number, noteRealTime: (cause: RealTimeCause) => void): BashSleeper;
   /** Waits for the jobs that come before this command's start or end. False if they do not stop working. */
   letJobsWork(state: 'starting' | 'ending'): Promise<boolean>;
+  /** The command has printed this note. If its standard error is redirected, a later command repeats the note. */
+  leaveNote(cause: RealTimeCause): void;
+  /** The note that this command has to repeat. */
+  takeNote(): RealTimeCause | undefined;
   /** No `sleep` moves the clock during the action, although this process looks idle. */
   holdClock<T>(action: () => T): T;
   /** The earliest `timeout` around a command with these variables and this cluster file. */

@@ -116,9 +116,11 @@ export async function waitForLimit(context: Context, limit: Limit, isDone: () =>
   }
 }
 
-/** See `realTimeNote`. */
-export function noteRealTime(context: Context): void {
-  printError(context, `${realTimeNote(context.session.own.streams.language)}\n`);
+/** See `realTimeNote`. It ignores redirections, because the user may never read a job's log. */
+export function noteRealTime({ session }: Context): void {
+  const { output, language } = session.own.streams;
+  output.write(2, `${realTimeNote(language)}\n`);
+  output.flush();
 }
 
 /** The wait of `watch` and `read -t`. It ignores signals. */

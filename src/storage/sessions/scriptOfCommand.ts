@@ -16,6 +16,9 @@ export function scriptOf(command: CommandState, session: ClusterSession, output:
   );
   return inBash?.newSleeper(
     () => session.currentTimeMs,
-    (cause) => output.printMessage(realTimeNote(localeLanguage(), cause)),
+    (cause) => {
+      output.printMessage(realTimeNote(localeLanguage(), cause));
+      inBash.leaveNote(cause);
+    },
   );
 }

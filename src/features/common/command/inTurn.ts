@@ -1,4 +1,4 @@
-import { realTimeNote } from '../../../base/text/realTimeNote';
+import { type RealTimeCause, realTimeNote } from '../../../base/text/realTimeNote';
 import type { BashScript } from '../../../host/interfaces/processes';
 import { currentCommand } from '../../../host/process/commandState';
 import { scriptClockCommand } from '../../../host/process/scriptClock';
@@ -15,10 +15,17 @@ export async function runInTurn(
   const command = currentCommand();
   const isClockProgram = first === scriptClockCommand;
   if (command.isInTurn || (isClockProgram && program !== 'sleep')) return run();
-  const letJobsWork = async (state: 'starting' | 'ending') => {
-    if (await script.letJobsWork(state)) return;
-    output.printMessage(realTimeNote(language, 'busy-job'));
+  const printNote = (cause: RealTimeCause) => {
+    output.printMessage(realTimeNote(language, cause));
     output.flush();
+  };
+  const letJobsWork = async (state: 'starting' | 'ending') => {
+    const hasWaited = await script.letJobsWork(state);
+    const leftCause = script.takeNote();
+    if (leftCause) printNote(leftCause);
+    if (hasWaited) return;
+    printNote('busy-job');
+    script.leaveNote('busy-job');
   };
   if (!isClockProgram && shellClocks.user(output)) await letJobsWork('starting');
   command.isInTurn = true;

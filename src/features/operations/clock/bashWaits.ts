@@ -9,7 +9,7 @@ import { parseTimeout } from '../../../host/shell/commands/timeoutCall';
 import type { Streams } from '../../../host/terminal/streams';
 import { currentPaths } from '../../../storage/locations/clusterPaths';
 import { bashScriptAround, bashTimeoutAround } from '../../common/command/bashScript';
-import { shellClocks } from '../../common/command/shellClock';
+import { clockOfProgram, shellClocks } from '../../common/command/shellClock';
 
 /** A call of our `sleep` or `timeout` program in a real bash. */
 interface WaitCall {
@@ -72,7 +72,7 @@ export async function runTimeout(call: WaitCall): Promise<number> {
     output.write(stream, text);
     output.flush();
   };
-  const clock = shellClocks.user(output);
+  const clock = clockOfProgram(output);
   const script = bashScriptAround();
   const timeout = unlessFailed(() => parseTimeout(call.args));
   if (!clock || !script || !timeout) {
@@ -101,12 +101,16 @@ async function moveClockTo(
   isOverdue: boolean,
   maxMs = Number.POSITIVE_INFINITY,
 ): Promise<number> {
-  const clock = shellClocks.user(streams.output);
+  // Only a sleep has a length. The watcher of a `timeout` must go on to send its signal.
+  const isSleep = Number.isFinite(maxMs);
+  const clock = isSleep ? clockOfProgram(streams.output) : shellClocks.user(streams.output);
   const restMs = Math.min(maxMs, untilMs - (clock?.nowMs ?? untilMs));
-  // Only a sleep has a length.
-  if (restMs < 0 && Number.isFinite(maxMs)) streams.output.printMessage(passedSleepNote(streams.language, -restMs));
+  if (restMs < 0 && isSleep) streams.output.printMessage(passedSleepNote(streams.language, -restMs));
   if (!clock?.advance || restMs <= 0) return 0;
-  if (isOverdue) streams.output.printMessage(realTimeNote(streams.language));
+  if (isOverdue) {
+    streams.output.printMessage(realTimeNote(streams.language));
+    bashScriptAround()?.leaveNote('moved-clock');
+  }
   streams.output.flush();
   const words = clock.advance(restMs).slice(1);
   return runWithState({ ...currentCommand(), isSleepOfScript: true }, () => runKafkaLab(words));

@@ -8,6 +8,7 @@ import { interruptedExitCode, notFoundExitCode } from '../../process/exitCodes';
 import { realProgramCodes, scriptClockCommand, timeoutsVariable } from '../../process/scriptClock';
 import { removeIfExists } from '../removal';
 import { isCallOfBats } from './batsCalls';
+import { leaveNote, takeNote } from './leftNote';
 import type { ScriptOwner } from './scriptProcesses';
 import { Sleeper } from './sleeper';
 import { letJobsWork } from './startingJobs';
@@ -19,6 +20,8 @@ import { TurnQueue } from './turnQueue';
 const folderName = '.kafka-lab-clock';
 /** This file names a working directory and a KAFKA_LAB_HOME without a script clock. It saves the start of Node. */
 const otherClockName = 'other-clock';
+/** GNU's `timeout` ends with it if it fails itself. */
+const timeoutFailedExitCode = 125;
 
 /**
  * Puts `sleep`, `date` and `timeout` into a folder of the PATH. Without a script clock, they become the computer's.
@@ -71,6 +74,8 @@ export function scriptOnPath(path: string): BashScript | undefined {
     forgetClockMode: () => unlessFailed(() => removeIfExists(join(folder, otherClockName))),
     newSleeper: (nowMs, noteRealTime) => new Sleeper(newQueue(), nowMs, noteRealTime),
     letJobsWork: (state) => letJobsWork(newQueue(), state),
+    leaveNote: (cause) => leaveNote(folder, newQueue, cause),
+    takeNote: () => takeNote(folder, newQueue),
     holdClock: (action) => useAndClose(hold(), action),
     timeoutAround: (environment, clusterPath) => {
       const timeout = timeoutAround(environment, clusterPath);
@@ -133,6 +138,7 @@ if [ "$_kl_known" != "$_kl_place" ]; then
     exit \${_kl_late:-$?}
   fi
   exec 37<&-
+  [ "$_kl_watcher" ] || exit ${timeoutFailedExitCode}
   [ "$_kl_watcher" != ${realProgramCodes.otherClock} ] || { printf '%s\\n' "$_kl_place" >|"$_kl_file"; } 2>/dev/null
 fi
 ${realProgramText('timeout', `\${_kl_options:+set -$_kl_options}; exec -a timeout "$_kl_in/timeout" "$@"`)}`;

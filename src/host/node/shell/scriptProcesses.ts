@@ -1,4 +1,4 @@
-import { readdirSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, type Stats, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { succeeds, unlessFailed } from '../../../base/unlessFailed';
 import { type ListedProcess, type ProcessTree, processTree } from '../processList';
@@ -60,6 +60,13 @@ export class ScriptProcesses {
     return this.ancestry.some((each) => each.id === id);
   }
 
+  /** Whether the command has the standard error of the script. Undefined if the system does not show that. */
+  sharesStandardError(): boolean | undefined {
+    if (this.leftJob) return false;
+    const [own, script] = [this.ancestry[0], this.ancestry.at(-1)].map((each) => each && statusAt(each.id, 2));
+    return own && script && own.dev === script.dev && own.ino === script.ino;
+  }
+
   /** Returns whether the mark is new. */
   mark(mark: JobMark, { id }: ListedProcess): boolean {
     return succeeds(() => writeFileSync(join(this.folder, `${mark}_${processIdentity(id)}`), '', { flag: 'wx' }));
@@ -85,8 +92,12 @@ export class ScriptProcesses {
   }
 }
 
+function statusAt(id: number, descriptor: number): Stats | undefined {
+  return unlessFailed(() => statSync(`/proc/${id}/fd/${descriptor}`));
+}
+
 function pipeAt(id: number, descriptor: number): string | undefined {
-  const status = unlessFailed(() => statSync(`/proc/${id}/fd/${descriptor}`));
+  const status = statusAt(id, descriptor);
   return status?.isFIFO() ? `${status.dev} ${status.ino}` : undefined;
 }
 

@@ -1,8 +1,9 @@
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { realTimeNote } from '../../../../src/base/text/realTimeNote';
 import { shellQuote } from '../../../../src/base/text/shell';
-import { hasBats, hasScript, hasZsh } from '../../../machine';
+import { canMount, hasBats, hasScript, hasZsh } from '../../../machine';
 import type { Answer } from '../../../process/sandbox';
 import { newSandbox, outputInFourWays } from '../../operations/clock/fourWays';
 
@@ -25,6 +26,23 @@ test.each(['sh', 'bash', ...(hasZsh ? ['zsh'] : [])])('%s gets the clock before 
 test('timeout uses the clock', () => {
   const script = `${line}; ${init}; timeout 120 sh -c 'while sleep 50; do :; done' || echo $?; date +%T`;
   expect(run(script)).toEqual(printed('124\n00:02:00\n'));
+});
+
+test.runIf(canMount())('on a full disk, the programs fail instead of using real time', () => {
+  const script = `mkdir small; mount -t tmpfs -o size=4m,mode=755 none small; export KAFKA_LAB_HOME=$PWD/small/home
+    ${line}; ${init}; head -c 8M /dev/zero >small/fill 2>/dev/null || :
+    sleep 3 || echo $?; date || echo $?; timeout 3 true || echo $?; rm small/fill; sleep 3; date +%T`;
+  const { stdout, stderr } = run(script, 'unshare -rm sh');
+  expect(stdout).toBe('1\n1\n125\n00:00:03\n');
+  expect(stderr.match(/disk is full/g)).toHaveLength(3);
+});
+
+test.runIf(process.platform === 'linux')("a job's note about real time also reaches the script", () => {
+  const work = 'until [ -s job.log ]; do :; done';
+  const script = `${line}; ${init}; sleep 1 2>job.log & ${work}; wait
+    sleep 1 2>/dev/null; sleep 1; sleep 1; cat job.log`;
+  const note = `${realTimeNote('en')}\n`;
+  expect(run(script, 'bash')).toEqual({ stdout: note, stderr: note, exitCode: 0 });
 });
 
 test('the shell notices a script clock that another terminal has set', () => {
