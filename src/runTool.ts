@@ -1,4 +1,5 @@
 import { LimitReached } from './base/jvm/limit';
+import { english } from './base/text/phrase';
 import { reachableCluster } from './features/common/command/commandEnvironment';
 import { pause, terminalColumns, withProgress } from './features/common/command/commandStreams';
 import type { CliContext } from './features/common/command/context';
@@ -53,13 +54,13 @@ export async function runTool(
     output.write(stream, text + end);
   };
   const { profile } = session.view;
+  const translate = terminalTranslator(streams);
   const missingReason = missingToolMessage(name, profile);
   if (!tool || missingReason !== undefined) {
-    output.printMessage(missingReason ?? `${name} is not simulated`);
-    watcher?.noteLine(2, missingReason ?? '');
+    output.printMessage(translate(missingReason ?? `${name} is not simulated`));
+    watcher?.noteLine(2, english(missingReason ?? ''));
     return 1;
   }
-  const translate = terminalTranslator(streams);
   // If the real release has no script for this tool, the hint shows the call with kafka-run-class.
   const hint = runClassHint(name, profile);
   if (hint !== undefined && isTerminal(1)) printHintLine(streams, translate(hint));

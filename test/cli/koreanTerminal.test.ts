@@ -95,6 +95,8 @@ test("a trainer's terminal has no English of ours", async () => {
     kafka-lab produce orders paid --acks all
     kafka-console-consumer ${server} --topic orders --group billing --from-beginning --max-messages 1 2>/dev/null
     kafka-get-offsets --broker-list localhost:9092 --topic orders
+    kafka-e2e-latency
+    kafka-mirror-maker
     kafka-lab broker stop 1
     kafka-lab status
     kafka-lab explain

@@ -1,4 +1,5 @@
 import { LimitReached } from '../../src/base/jvm/limit';
+import { english } from '../../src/base/text/phrase';
 import { withoutWait } from '../../src/base/waiting';
 import { reachableCluster } from '../../src/features/common/command/commandEnvironment';
 import { wholeInputReader } from '../../src/host/terminal/streams';
@@ -382,7 +383,7 @@ export async function runHere(session: ClusterSession, { tool, argv, file, input
     readLine: async () => undefined,
   };
   const missing = missingToolMessage(tool, session.view.profile);
-  if (missing !== undefined) return { out: missing, exitCode: 1, cpuMs: 0 };
+  if (missing !== undefined) return { out: english(missing), exitCode: 1, cpuMs: 0 };
   const before = process.cpuUsage();
   let exitCode = 1;
   try {

@@ -1,5 +1,5 @@
 import type { Profile } from '../../base/profiles/profile';
-import type { Message } from '../../base/text/phrase';
+import { english, type Message } from '../../base/text/phrase';
 import { notSimulated } from './notSimulated';
 import type { Tool } from './tool';
 import { toolsVersions } from './versions';
@@ -44,7 +44,7 @@ export const tools: Readonly<Record<string, () => Promise<Tool>>> = {
   'kafka-run-class': async () =>
     (await import('./run-class/run')).runClass(
       // Loads the tool with this command name. If there is no such tool, returns the error message.
-      (name, { profile }) => tools[name]?.() ?? missingToolMessage(name, profile)!,
+      (name, { profile }) => tools[name]?.() ?? english(missingToolMessage(name, profile)!),
     ),
 };
 
@@ -58,12 +58,12 @@ export function scriptNames({ toolVersion }: Profile): readonly string[] {
 }
 
 /** The message for a tool that the release does not have or that is not simulated, else undefined. */
-export function missingToolMessage(name: string, { toolVersion, kafkaVersion }: Profile): string | undefined {
+export function missingToolMessage(name: string, { toolVersion, kafkaVersion }: Profile): Message | undefined {
   const missing = toolsVersions[toolVersion].missingTools[name];
-  if (!missing) return name in notSimulated ? `${name} is not simulated: ${notSimulated[name]}` : undefined;
+  if (!missing) return notSimulated[name] && ['{0} is not simulated: {1}', name, notSimulated[name]];
   const { reason, replacement } = missing;
-  const advice = replacement === undefined ? '' : `: use ${replacement}`;
-  return `${name} ${reason} and is not part of Kafka ${kafkaVersion}${advice}`;
+  const message: Message = ['{0} {1} and is not part of Kafka {2}', name, reason, kafkaVersion];
+  return replacement === undefined ? message : ['{0}: use {1}', message, replacement];
 }
 
 /**

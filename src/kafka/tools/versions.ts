@@ -1,7 +1,8 @@
 import { factsByRelease } from '../../base/profiles/releases';
+import type { Message } from '../../base/text/phrase';
 
 interface MissingTool {
-  readonly reason: string;
+  readonly reason: Message;
   readonly replacement?: string;
 }
 
@@ -38,35 +39,38 @@ const featureDefaults41: ToolsVersion['featureDefaults'] = [
   ['streams.version', [29]],
 ];
 
-const shareGroups: MissingTool = { reason: 'was added in Kafka 4.0' };
+const shareGroups: MissingTool = { reason: ['was added in Kafka {0}', '4.0'] };
 
 const newGroupTools: Readonly<Record<string, MissingTool>> = {
-  'kafka-groups': { reason: 'was added in Kafka 4.0', replacement: 'kafka-consumer-groups' },
+  'kafka-groups': { reason: ['was added in Kafka {0}', '4.0'], replacement: 'kafka-consumer-groups' },
   'kafka-share-groups': shareGroups,
   'kafka-console-share-consumer': shareGroups,
   'kafka-share-consumer-perf-test': shareGroups,
   'kafka-verifiable-share-consumer': shareGroups,
-  'kafka-streams-groups': { reason: 'was added in Kafka 4.1' },
+  'kafka-streams-groups': { reason: ['was added in Kafka {0}', '4.1'] },
 };
 
 const messageFormatIgnored = (value: string) =>
   `WARNING: The configuration message.format.version=${value} is specified. This configuration will be ignored if ` +
   'the version is newer than the inter.broker.protocol.version specified in the broker';
 
-const removedWithZooKeeper: MissingTool = { reason: 'was removed together with ZooKeeper' };
-const preferredElection: MissingTool = { reason: 'was removed in Kafka 3.0', replacement: 'kafka-leader-election' };
+const removedWithZooKeeper: MissingTool = { reason: ['was removed together with ZooKeeper'] };
+const preferredElection: MissingTool = {
+  reason: ['was removed in Kafka {0}', '3.0'],
+  replacement: 'kafka-leader-election',
+};
 
 /** Differences between releases that concern several tools. Each release lists only the fields that it changes. */
 export const toolsVersions = factsByRelease<ToolsVersion>({
   '2.8': {
     missingTools: {
       ...newGroupTools,
-      'kafka-transactions': { reason: 'was added in Kafka 3.0' },
-      'kafka-metadata-quorum': { reason: 'was added in Kafka 3.3' },
-      'kafka-client-metrics': { reason: 'was added in Kafka 3.7' },
-      'connect-plugin-path': { reason: 'was added in Kafka 3.6' },
-      'kafka-e2e-latency': { reason: 'was added in Kafka 3.6' },
-      'kafka-jmx': { reason: 'was added in Kafka 3.6', replacement: 'kafka-run-class kafka.tools.JmxTool' },
+      'kafka-transactions': { reason: ['was added in Kafka {0}', '3.0'] },
+      'kafka-metadata-quorum': { reason: ['was added in Kafka {0}', '3.3'] },
+      'kafka-client-metrics': { reason: ['was added in Kafka {0}', '3.7'] },
+      'connect-plugin-path': { reason: ['was added in Kafka {0}', '3.6'] },
+      'kafka-e2e-latency': { reason: ['was added in Kafka {0}', '3.6'] },
+      'kafka-jmx': { reason: ['was added in Kafka {0}', '3.6'], replacement: 'kafka-run-class kafka.tools.JmxTool' },
     },
     toolsWithoutScript: { 'kafka-get-offsets': 'kafka-run-class kafka.tools.GetOffsetShell' },
     uncaughtPrintedBy: 'jvm',
@@ -87,11 +91,11 @@ export const toolsVersions = factsByRelease<ToolsVersion>({
   '4.1': {
     missingTools: {
       'kafka-preferred-replica-election': preferredElection,
-      'zookeeper-shell': { reason: 'was removed together with ZooKeeper', replacement: 'kafka-metadata-quorum' },
+      'zookeeper-shell': { reason: ['was removed together with ZooKeeper'], replacement: 'kafka-metadata-quorum' },
       'zookeeper-server-start': removedWithZooKeeper,
       'zookeeper-server-stop': removedWithZooKeeper,
       'zookeeper-security-migration': removedWithZooKeeper,
-      'kafka-mirror-maker': { reason: 'was removed in Kafka 4.0' },
+      'kafka-mirror-maker': { reason: ['was removed in Kafka {0}', '4.0'] },
     },
     messageFormatWarning: undefined,
     featureDefaults: featureDefaults41,

@@ -1,4 +1,4 @@
-/** What kafka-lab says on a terminal if one of Kafka's tools reaches a limit of the simulation or of the computer. */
+/** What kafka-lab says on a terminal if one of Kafka's tools is missing, or reaches a limit of the simulation. */
 export const toolLimitSentences = {
   'the metadata of this broker lists no brokers. The real tool waits until it lists one':
     '이 브로커의 메타데이터에 브로커가 하나도 없습니다. 실제 도구는 브로커가 나타날 때까지 기다립니다',
@@ -26,4 +26,21 @@ export const toolLimitSentences = {
   'kafka-lab: standard output cannot be written ({0}): some of its text is lost':
     'kafka-lab: 표준 출력에 쓸 수 없어({0}) 출력 일부가 사라졌습니다',
   '{0}. Any changes that the command made are saved': '{0}. 명령이 변경한 내용은 저장되었습니다',
+  'Kafka Connect is not simulated': 'Kafka Connect는 다루지 않습니다',
+  'share groups are not simulated': '공유 그룹은 다루지 않습니다',
+  'every client may read and write znodes': '여기서는 모든 클라이언트가 znode를 읽고 쓸 수 있습니다',
+  'requests take no time here': '여기서는 요청에 시간이 걸리지 않습니다',
+  'kafka-configs --entity-type client-metrics manages the same subscriptions':
+    '같은 구독을 kafka-configs --entity-type client-metrics로 관리할 수 있습니다',
+  'connections use PLAINTEXT, which has no delegation tokens': '연결이 PLAINTEXT라서 위임 토큰이 없습니다',
+  'Kafka Streams is not simulated; kafka-consumer-groups --reset-offsets resets offsets':
+    'Kafka Streams는 다루지 않습니다. 오프셋은 kafka-consumer-groups --reset-offsets로 리셋하세요',
+  'there is only one cluster': '클러스터가 하나뿐입니다',
+  'use kafka-lab fault to cause faults': '장애는 kafka-lab fault로 일으키세요',
+  '{0} is not simulated: {1}': '{0} 명령은 시뮬레이션하지 않습니다. {1}',
+  '{0} {1} and is not part of Kafka {2}': 'Kafka {2}에는 {0} 명령이 없습니다({1})',
+  '{0}: use {1}': '{0}. 대신 쓸 명령: {1}',
+  'was added in Kafka {0}': 'Kafka {0}에서 추가됨',
+  'was removed in Kafka {0}': 'Kafka {0}에서 제거됨',
+  'was removed together with ZooKeeper': 'ZooKeeper와 함께 제거됨',
 } as const;
