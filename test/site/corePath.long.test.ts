@@ -10,7 +10,13 @@ async function doStep(visitor: Visitor): Promise<void> {
   const { guide, terminal } = visitor;
   const open = guide.locator('.site-choice, [name="answer"]');
   const answered = guide.locator('.site-answer');
-  while ((await open.count()) > 0) {
+  const heldBack = guide.getByText('A question follows.');
+  while ((await open.or(heldBack).count()) > 0) {
+    if (await heldBack.isVisible()) {
+      await visitor.runNext();
+      await terminal.waitFor('prompt');
+      continue;
+    }
     const count = await answered.count();
     if ((await guide.locator('.site-choice').count()) > 0) await open.first().click();
     else {
@@ -91,7 +97,9 @@ describe.skipIf(!browserPath)('a new user with only the HTML file', () => {
     await guide.getByLabel('Your name').fill('Kim');
     await visitor.press('Hand in');
     const handIn = await visitor.download('Download');
-    expect(JSON.parse(String(handIn.buffer))).toMatchObject({ kind: 'drill-hand-in', data: { name: 'Kim' } });
+    expect(JSON.parse(String(handIn.buffer))).toMatchObject({
+      data: { name: 'Kim', handIns: [{ kind: 'drill-hand-in' }] },
+    });
   });
 
   test('takes an exam, whose drills do not show their seeds', async () => {
@@ -111,6 +119,6 @@ describe.skipIf(!browserPath)('a new user with only the HTML file', () => {
     }
     await guide.getByLabel('Your name').fill('Kim');
     await visitor.press('Hand in');
-    expect((await visitor.download('Download')).name).toBe('Kim-exam-example.json');
+    expect((await visitor.download('Download')).name).toBe('Kim-all.json');
   });
 });

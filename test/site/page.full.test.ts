@@ -45,8 +45,10 @@ describe.skipIf(!browserPath)('the page', () => {
     expect(`${await guide.textContent()} ${await terminal.text()}`.match(/Step 1 is done/g)).toHaveLength(1);
     await visitor.press('Next step');
     expect(await terminal.text()).not.toContain('✓');
+    await visitor.waitForText(guide, 'A question follows.');
+    expect(await guide.textContent()).not.toContain('These fields matter now');
+    await visitor.runNext();
     await guide.getByLabel('Your answer').fill('2');
-    expect(await guide.getByText('These fields matter now').isVisible()).toBe(false);
     expect(await guide.textContent()).not.toContain('In a new topic, the first replica leads');
     await page.keyboard.press('Enter');
     await visitor.waitForText(guide, 'In a new topic, the first replica leads');
@@ -59,7 +61,9 @@ describe.skipIf(!browserPath)('the page', () => {
     await visitor.waitForText(guide, /Your answer[\s\S]*broker\s+stop\s+2/);
     expect(await guide.textContent()).not.toContain('That is not right');
     expect(await accessibilityProblems(page)).toEqual([]);
-    expect(await terminal.text()).not.toMatch(/bootstrap server|One command creates|Isr:|What happens|broker stop 2/);
+    expect(await terminal.text()).not.toMatch(
+      /bootstrap server|One command creates|These fields|What happens|broker stop 2/,
+    );
     expect(await terminal.run('kafka-lab lab status | cat')).toContain('Broker 2 leads partition 1.');
 
     await terminal.run('kafka-lab lab review');
@@ -209,15 +213,34 @@ describe.skipIf(!browserPath)('the page', () => {
     expect(await keys('Tab', 'Tab')).toEqual(['Files', 'false']);
   });
 
-  test('notices that the only command of a step has failed', async () => {
+  test('holds a question back for its commands, notices a failed command, and hands in all labs', async () => {
     const visitor = new Visitor(await browser.open());
     const { guide, terminal } = visitor;
-    await terminal.run('kafka-lab lab start 2; kafka-lab lab skip; kafka-lab lab skip');
+    await terminal.run('kafka-lab lab start 1; kafka-lab lab start 2; kafka-lab lab skip');
+    await visitor.waitForText(guide, 'A question follows.');
+    const question = 'How many of them did the tool ask?';
+    expect(await terminal.run('kafka-lab lab answer')).toContain(question);
+    await terminal.press('Enter');
+    await terminal.waitForText('The question stays open.');
+    for (const _command of ['stop', 'printf', 'list']) {
+      expect(await guide.textContent()).not.toContain(question);
+      await visitor.runNext();
+    }
+    await visitor.waitForText(guide, question);
+
+    await terminal.run('rm fast.conf; kafka-lab lab skip');
     await visitor.waitForText(guide, '3. Two addresses');
     await visitor.runNext();
     await guide.locator('[data-state="failed"]').waitFor();
     await visitor.press('Check');
     await visitor.waitForText(guide, 'The last check failed.');
+
+    await guide.getByText('Go back, skip or hand in').click();
+    await guide.getByLabel('Your name').fill('김하나');
+    await visitor.press('Hand in');
+    await terminal.waitForText('Unfinished labs in the file: 1, 2');
+    const { handIns } = JSON.parse(String((await visitor.download('Download')).buffer)).data;
+    expect(handIns.map(({ data }) => data.progress.id).sort()).toEqual(['a-topic', 'finding-the-cluster']);
   });
 
   test('shows a phone the lanes beside the story and a lab, with whole samples and large buttons', async () => {

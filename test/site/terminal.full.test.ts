@@ -102,6 +102,30 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
     await terminal.waitFor('prompt');
   });
 
+  test('Hangul fills its two cells, and stays in line with Latin letters', async ({ skip }) => {
+    await terminal.run("clear; printf '가나다라|\\nabcdefgh|\\n'");
+    const rows = terminal.screen.locator('.xterm-rows > div');
+    await rows.getByText('abcdefgh|', { exact: true }).waitFor();
+    const [hangul, latin] = await rows.evaluateAll((all) =>
+      all.slice(0, 2).map((row) => {
+        const { fontFamily, letterSpacing } = getComputedStyle(row.firstElementChild!);
+        return {
+          fontFamily,
+          gap: parseFloat(letterSpacing) || 0,
+          end: row.lastElementChild!.getBoundingClientRect().right,
+        };
+      }),
+    );
+    expect(hangul.fontFamily).toMatch(/Hangul on macOS.*Hangul on Windows.*Hangul on Linux/);
+    expect(Math.abs(hangul.end - latin.end)).toBeLessThan(1);
+    const hasFont = await page.evaluate(() =>
+      new FontFace('probe', 'local("Noto Sans CJK KR")').load().then(Boolean, () => false),
+    );
+    skip(!hasFont, 'the gap is measured only with the font Noto Sans CJK KR');
+    // Without the scaling, it is more than 3 pixels.
+    expect(Math.abs(hangul.gap)).toBeLessThan(2);
+  });
+
   test('a producer gets typed lines, Korean from an input method, and Ctrl-D', async () => {
     await terminal.run(`kafka-console-producer ${server} --topic typed`);
     await terminal.type('one\n');

@@ -4,7 +4,7 @@ import { replayedKinds } from '../../features/course/exams/handIn';
 import { mayBePackedLab } from '../../features/course/labs/attempt/packedLab';
 import { splitFrontMatter } from '../../features/course/labs/format/frontMatter';
 import { languageOf } from '../../features/course/labs/format/translation';
-import { handInKind } from '../../features/course/labs/handIns/handIn';
+import { bundleKind, handInKind } from '../../features/course/labs/handIns/handIn';
 import { firstBytes, isClusterFile } from '../../storage/store/clusterFile';
 import { isComposeText } from '../paste/composeText';
 import { isDescribeOutput } from '../paste/describeOutput';
@@ -25,7 +25,7 @@ export type FileKind =
 const headBytes = 8192;
 /** Long comments and shared settings may precede the services. */
 const composeHeadBytes = 65_536;
-const handInMarkers = [handInKind, ...Object.values(replayedKinds)].map((kind) => `"kind": "${kind}"`);
+const handInMarkers = [handInKind, bundleKind, ...Object.values(replayedKinds)].map((kind) => `"kind": "${kind}"`);
 
 /** Recognizes a file by its name and its beginning. */
 export function fileKindOf(path: string): FileKind {

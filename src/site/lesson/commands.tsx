@@ -63,19 +63,24 @@ export function AnswerForm({ onAnswer }: { readonly onAnswer: (value: string) =>
   );
 }
 
-/** Asks for the learner's name, and writes the file for the trainer. */
-export function HandInForm({ subject }: { readonly subject: 'lab' | 'drill' | 'exam' }) {
+/** Asks for the learner's name, and writes all their work into one file for the trainer. */
+export function HandInForm() {
   const handIn = withFields((field) =>
-    runInTerminal(shellText(['kafka-lab', subject, 'hand-in', '--name', field('name')])),
+    runInTerminal(shellText(['kafka-lab', 'lab', 'hand-in', '--all', '--name', field('name')])),
   );
   return (
-    <form class="site-row" onSubmit={handIn}>
-      <label class="site-field">
-        {translate(['Your name'])}
-        <input type="text" name="name" required autocomplete="name" />
-      </label>
-      <button type="submit">{translate(['Hand in'])}</button>
-    </form>
+    <>
+      <p class="site-faint">
+        {translate(['The file has all your labs, practice, finished drills and exam. Download it for your trainer.'])}
+      </p>
+      <form class="site-row" onSubmit={handIn}>
+        <label class="site-field">
+          {translate(['Your name'])}
+          <input type="text" name="name" required pattern=".*\S.*" autocomplete="name" />
+        </label>
+        <button type="submit">{translate(['Hand in'])}</button>
+      </form>
+    </>
   );
 }
 

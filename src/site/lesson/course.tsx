@@ -5,7 +5,7 @@ import { language, translate } from '../page/preferences';
 import { Problem } from '../page/problem';
 import { useEngineAnswer } from '../page/useEngineAnswer';
 import { activePlace, runInTerminal } from '../terminal/page/openTerminals';
-import { RunButton } from './commands';
+import { Folded, HandInForm, RunButton } from './commands';
 import { CourseEnd, RealClusterPage } from './courseEnd';
 import { currentLesson } from './currentLesson';
 import type { CourseEntry } from './lesson';
@@ -84,6 +84,9 @@ export function LabList({ onStart }: { readonly onStart: () => void }) {
           </ul>
         </details>
       ))}
+      <Folded title={['Hand in']}>
+        <HandInForm />
+      </Folded>
       <CourseEnd />
       <RealClusterPage />
     </div>

@@ -126,7 +126,7 @@ export function FinishedDrillView({ drill: { result, debriefing } }: { readonly 
           </p>
         )}
         <Folded title={['Hand in']}>
-          <HandInForm subject="drill" />
+          <HandInForm />
         </Folded>
         {debriefing && (
           <div class="site-debriefing" lang={debriefing.language}>

@@ -29,7 +29,7 @@ export function ExamView({ exam: { title, language, task } }: { readonly exam: E
         {task.kind === 'handIn' && (
           <>
             <p>{translate(['That was the last task. Hand the exam in, and give the file to your trainer.'])}</p>
-            <HandInForm subject="exam" />
+            <HandInForm />
           </>
         )}
       </div>

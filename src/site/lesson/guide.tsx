@@ -12,7 +12,7 @@ import { DrillView, FinishedDrillView } from './drillView';
 import { ExamView } from './examView';
 import './guide.css';
 import { LabView } from './labView';
-import type { Lesson } from './lesson';
+import { type Lesson, lacksAnswer } from './lesson';
 import { useNews } from './news';
 import { PracticeView } from './practiceView';
 import { openReview, ReviewView } from './reviewView';
@@ -76,7 +76,7 @@ function tellsResult(shown: Lesson | undefined, next: Lesson | undefined): boole
   if (shown?.kind === 'own' && next?.kind === 'own' && shown.story && next.story)
     return next.story.step > shown.story.step;
   if (shown?.kind !== 'lab' || next?.kind !== 'lab') return false;
-  return pageOf(shown) === pageOf(next) && next.step.isDone && !shown.step.isDone && shown.step.awaits !== 'answer';
+  return pageOf(shown) === pageOf(next) && next.step.isDone && !shown.step.isDone && !lacksAnswer(shown.step);
 }
 
 /** A command gets its tick at once, also while the text waits for the picture. */

@@ -7,12 +7,14 @@ import { textIfUsable } from '../../features/course/labs/catalog/labCatalog';
 import { withoutBackticksAndFullStop } from '../../features/course/labs/commands/askLearner';
 import {
   blockFor,
+  endOfCommands,
   isReached,
   type Part,
   partsUpTo,
   type Question,
   questionsOf,
 } from '../../features/course/labs/format/lab';
+import { isQuestionHeldBack } from '../../features/course/labs/verdict/openQuestion';
 import { type StepCommand, StepCommands } from '../../features/course/labs/verdict/stepCommands';
 import type { LabLesson, QuestionPart, ShownEntry, ShownPart, ShownStep } from './lesson';
 import { inlineRichText, richText, visibleText } from './richText';
@@ -45,7 +47,9 @@ export function needsInstalledTool(path: string): boolean {
 function shownStep(attempt: LabAttempt, commands: StepCommands): ShownStep {
   const { step, stepProgress, unansweredQuestion } = attempt;
   const isDone = stepProgress.doneMs !== null;
-  const parts = partsUpTo(step, unansweredQuestion);
+  const isHeldBack = isQuestionHeldBack(attempt, commands);
+  const readable = partsUpTo(step, unansweredQuestion);
+  const parts = isHeldBack ? readable.slice(0, endOfCommands(readable.slice(0, -1))) : readable;
   const solution = step.solution ?? step.parts.filter(({ kind }) => kind === 'console');
   const asked = commands.all.filter(({ isAsked }) => isAsked);
   const toWrite = asked.filter(({ isHidden, state }) => isHidden && !isDone && state !== 'worked');
@@ -55,6 +59,7 @@ function shownStep(attempt: LabAttempt, commands: StepCommands): ShownStep {
   const failedCommands = ticks.filter((at) => states[at] === 'failed');
   const awaitsCheck =
     !isDone && (step.checks.length > 0 || step.shownWhenDone.length > 0 || commands.firstFailed !== undefined);
+  const beforeAnswer = isHeldBack ? 'commands' : 'answer';
   const afterAnswers = awaitsCheck ? 'check' : 'next';
   return {
     number: step.number,
@@ -66,7 +71,7 @@ function shownStep(attempt: LabAttempt, commands: StepCommands): ShownStep {
       const own = asked.filter(({ block }) => block === parts[index]);
       return { ...part, entries: part.entries.map((entry, at) => (toWrite.includes(own[at]!) ? hiddenEntry : entry)) };
     }),
-    awaits: unansweredQuestion ? 'answer' : afterAnswers,
+    awaits: unansweredQuestion ? beforeAnswer : afterAnswers,
     isDone,
     failedChecks: stepProgress.failedChecks,
     ticks,

@@ -6,7 +6,7 @@ import { translate } from '../page/preferences';
 import { Folded, HandInForm, RunButton, StepBar } from './commands';
 import { ContinueCourse } from './course';
 import { CourseEnd } from './courseEnd';
-import { commandsIn, type LabLesson, type ShownPart, type ShownStep } from './lesson';
+import { commandsIn, type LabLesson, lacksAnswer, type ShownPart, type ShownStep } from './lesson';
 import { Parts } from './parts';
 import { SolutionButton } from './solutionButton';
 import { StepParts } from './stepParts';
@@ -25,7 +25,7 @@ export function LabView({ lab, isPlaying }: { readonly lab: LabLesson; readonly 
   const [showsSummary, setShowsSummary] = useState(end !== undefined);
   useEffect(
     () => largePane.set('guide'),
-    [step.awaits === 'answer', step.hints.length, step.solution.length, showsSummary, hasReadIntro],
+    [lacksAnswer(step), step.hints.length, step.solution.length, showsSummary, hasReadIntro],
   );
   useEffect(() => {
     // The picture has finished its replay, but the learner may still be reading the terminal.
@@ -42,6 +42,9 @@ export function LabView({ lab, isPlaying }: { readonly lab: LabLesson; readonly 
   const showsRecap = lab.recap.length > 0 && !concludedSteps.has(`${lab.id} ${step.number - 1}`);
   let next = 0;
   while (ticks.includes(next)) next++;
+  const commands = commandsIn(step.parts);
+  // The question comes only when the last command has worked.
+  const command = commands[next] ?? (step.awaits === 'commands' ? commands.at(-1) : undefined);
   return (
     <>
       <div class="site-guide-text site-stack site-lab" lang={lab.language}>
@@ -71,7 +74,7 @@ export function LabView({ lab, isPlaying }: { readonly lab: LabLesson; readonly 
             {translate(['Show the summary'])}
           </button>
         ) : (
-          <StepButtons step={step} command={commandsIn(step.parts)[next]} isPlaying={isPlaying} />
+          <StepButtons step={step} command={command} isPlaying={isPlaying} />
         )}
       </div>
     </>
@@ -98,7 +101,7 @@ function LabActions({
         {!end && <RunButton command="kafka-lab lab skip" label={['Skip the step']} />}
         <RunButton command="kafka-lab lab quit" label={['Leave the lab']} />
       </div>
-      <HandInForm subject="lab" />
+      <HandInForm />
     </Folded>
   );
 }
@@ -155,11 +158,13 @@ function StepButtons({ step, command, isPlaying }: StepButtonsProps) {
       {mustWrite && (
         <RunButton command="kafka-lab lab hint" label={[hasToolHint ? 'Show the command' : 'Which tool?']} />
       )}
-      {awaits === 'answer' ? (
+      {awaits === 'commands' && <span class="site-faint">{translate(['A question follows.'])}</span>}
+      {awaits === 'answer' && (
         <button type="button" class={hasCommand ? undefined : 'site-primary'} onClick={focusQuestion}>
           {translate(['Go to the question'])}
         </button>
-      ) : (
+      )}
+      {!lacksAnswer(step) && (
         <RunButton
           command={`kafka-lab lab ${isPlaying ? 'next' : awaits}`}
           label={[awaits === 'check' && !isPlaying ? 'Check' : 'Next step']}

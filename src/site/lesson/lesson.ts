@@ -71,10 +71,10 @@ export interface ShownStep {
   readonly startedMs: number;
   /** What to watch in the picture. */
   readonly watch: RichText | undefined;
-  /** They end with the first open question. */
+  /** They end with the first question without an answer, or with the commands that it waits for. */
   readonly parts: readonly ShownPart[];
-  /** What the learner must do to get on. */
-  readonly awaits: 'answer' | 'check' | 'next';
+  /** What the learner must do to get on. After the `commands` comes a question about them. */
+  readonly awaits: 'commands' | 'answer' | 'check' | 'next';
   readonly isDone: boolean;
   readonly failedChecks: number;
   /** The positions of the commands that the learner has run. */
@@ -202,6 +202,11 @@ export interface CourseEntry extends Pick<ListedLab, 'state' | 'isActive'> {
   readonly needsInstalledTool: boolean;
   readonly score: number | null;
   readonly startCommand: string;
+}
+
+/** Whether the step has a question without an answer, even if the guide does not show it yet. */
+export function lacksAnswer({ awaits }: ShownStep): boolean {
+  return awaits === 'commands' || awaits === 'answer';
 }
 
 /** The commands of a lab's text, in their order. */

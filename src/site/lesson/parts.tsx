@@ -106,7 +106,7 @@ export function Question({ question: { text, choices, answer }, subcommand }: Qu
     );
   }
   return (
-    <div class="site-card site-stack site-open-question">
+    <div class="site-card site-stack site-open-question" data-news>
       <Prose text={text} />
       {choices.map((choice, index) => (
         <button key={index} type="button" class="site-choice" onClick={() => giveAnswer(String(index + 1))}>

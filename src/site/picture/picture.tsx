@@ -9,7 +9,7 @@ import { AccidentPicture } from '../accident/accidentPicture';
 import { countedPartition, playAccident, shownAccident } from '../accident/shownAccident';
 import { currentLesson } from '../lesson/currentLesson';
 import type { LabLesson } from '../lesson/lesson';
-import { commandsIn } from '../lesson/lesson';
+import { commandsIn, lacksAnswer } from '../lesson/lesson';
 import { onEngineStart } from '../page/engineClient';
 import { useObservable } from '../page/observable';
 import { language } from '../page/preferences';
@@ -60,7 +60,7 @@ function LivePicture({ isHidden }: { readonly isHidden: boolean }) {
           runAction={runAction}
           isBesideLab={lab !== undefined}
           subject={lab?.subject}
-          isQuestionOpen={lab?.step.awaits === 'answer'}
+          isQuestionOpen={lab !== undefined && lacksAnswer(lab.step)}
           hidesCountdown={lab !== undefined && !isAboutLeavingIsr(lab)}
           opensMetadata={lab !== undefined && isAboutMetadata(lab)}
           openAtMs={lesson?.kind === 'finishedDrill' ? lesson.incidentMs : undefined}

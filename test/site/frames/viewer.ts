@@ -12,7 +12,7 @@ import {
 } from '../../../src/features/views/picture/page/position';
 import { nothingReceived, type Shown, withUpdate } from '../../../src/features/views/picture/page/story';
 import { logOf, nameOf } from '../../../src/features/views/picture/step';
-import type { LabLesson } from '../../../src/site/lesson/lesson';
+import { type LabLesson, lacksAnswer } from '../../../src/site/lesson/lesson';
 import { storySteps } from '../../../src/site/lesson/story';
 import { openTab, runInEngine, type SiteBrowser } from '../browser';
 import { Visitor } from '../visitor';
@@ -100,7 +100,7 @@ export class Viewer extends Visitor {
       if (step.number > 1) await terminal.run('kafka-lab lab next');
       await guide.locator('h3', { hasText: new RegExp(`^${step.number}\\. `) }).waitFor();
       await this.viewNewFrames(name);
-      while ((await lab()).step.awaits === 'answer') await runInEngine(page, 'kafka-lab lab answer 1');
+      while (lacksAnswer((await lab()).step)) await runInEngine(page, 'kafka-lab lab answer 1');
       await runInEngine(page, 'kafka-lab lab solution');
       for (const part of (await lab()).step.solution)
         if (part.kind === 'console') for (const { command } of part.entries) await terminal.run(command);

@@ -105,6 +105,8 @@ export const examSentences = {
   'This folder has no lab, finished drill or exam to hand in': '이 폴더에는 제출할 실습, 완료한 훈련, 시험이 없습니다',
   'Wrote {0} (labs: {1}, drills: {2}, exams: {3}). It contains your answers and commands. Give it to your trainer.':
     '{0} 파일을 만들었습니다(실습 {1}개, 훈련 {2}개, 시험 {3}개). 답안과 입력한 명령이 들어 있습니다. 강사에게 전달하세요.',
+  'Finished labs in the file: {0}': '파일에 든 완료한 실습: {0}',
+  'Unfinished labs in the file: {0}': '파일에 든 미완료 실습: {0}',
   'name a lab or use --all, but not both': '실습 이름과 --all은 함께 쓸 수 없습니다',
   'A part of {0} has no score: {1}': '{0}의 일부는 채점하지 못했습니다: {1}',
   'Other views: --by learner, --by question    All columns: --out class.csv':

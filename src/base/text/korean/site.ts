@@ -133,6 +133,9 @@ export const siteSentences = {
   'Review the missed questions': '틀린 질문 복습',
   'Your name': '이름',
   'Hand in': '제출 파일 만들기',
+  'The file has all your labs, practice, finished drills and exam. Download it for your trainer.':
+    '모든 실습, 연습 기록, 완료한 훈련, 시험이 파일 하나에 들어갑니다. 다운로드해서 강사에게 전달하세요.',
+  'A question follows.': '실행하면 질문이 나옵니다.',
 
   // A drill and an exam.
   'All commands and rules': '전체 명령과 규칙',

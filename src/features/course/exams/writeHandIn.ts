@@ -1,16 +1,20 @@
+import { compareTexts } from '../../../base/compareTexts';
 import { thisRelease } from '../../../base/oldEffects';
 import { translatorFor } from '../../../base/text/language';
 import type { Message } from '../../../base/text/phrase';
 import { startedLabIds } from '../../../storage/locations/clusterPaths';
 import { hasSitting } from '../../../storage/locations/drillFolder';
+import { labName } from '../../common/activity/lab';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { localized } from '../../common/command/language';
 import { withOtherFolders } from '../../common/command/noCluster';
+import { keepsOldText } from '../../common/command/oldText';
 import { printWrapped } from '../../common/command/output';
 import { handedInMoves } from '../drills/playing/storedMoves';
 import { finishedDrills, lastFinishedDrill } from '../drills/scoring/results';
 import { warnOfDamagedLabs } from '../labs/attempt/damagedFiles';
 import { LabAttempt } from '../labs/attempt/labAttempt';
+import { isCompleted } from '../labs/attempt/score';
 import { type HandInOptions, labHandIn, learnerName, writeHandIn } from '../labs/commands/handIn';
 import { bundleKind, handInKind } from '../labs/handIns/handIn';
 import type { PracticeState } from '../labs/handIns/practiceState';
@@ -75,7 +79,22 @@ export async function handInAll(
     drills.length,
     exams.length,
   ]);
+  if (!keepsOldText(context)) for (const line of labLists(labs)) printWrapped(context, line);
   for (const note of notesOn([...drills, ...exams.flatMap(({ tasks }) => tasks)])) printWrapped(context, note);
+}
+
+/** Names the labs of a file, so that the learner notices a missing one while the trainer is still there. */
+function labLists(labs: readonly LabAttempt[]): readonly Message[] {
+  const namesOf = (attempts: readonly LabAttempt[]): string =>
+    attempts
+      .map(({ progress }) => labName(progress.id))
+      .sort((one, other) => Number(one) - Number(other) || compareTexts(one, other))
+      .join(', ');
+  const lists: readonly Message[] = [
+    ['Finished labs in the file: {0}', namesOf(labs.filter(({ progress }) => isCompleted(progress)))],
+    ['Unfinished labs in the file: {0}', namesOf(labs.filter(({ progress }) => !isCompleted(progress)))],
+  ];
+  return lists.filter(([, names]) => names !== '');
 }
 
 function examHandIn(context: CliContext, sitting: Sitting, name: string): ExamHandIn {

@@ -6,7 +6,11 @@ import type { Grid } from '../editor/editArea';
 
 /** Rows. It holds the description of 10,000 partitions, also if each line is wrapped once. */
 const scrollback = 25_000;
-const fontFamily = 'ui-monospace, "SF Mono", Menlo, Consolas, "DejaVu Sans Mono", monospace';
+/** terminal.css defines the fonts for Hangul. They come before `monospace`, whose Hangul may be too narrow. */
+const fontFamily = [
+  'ui-monospace, "SF Mono", Menlo, Consolas, "DejaVu Sans Mono"',
+  '"Hangul on macOS", "Hangul on Windows", "Hangul on Linux", monospace',
+].join(', ');
 
 /** A terminal of xterm.js with its add-ons. */
 export interface Xterm {

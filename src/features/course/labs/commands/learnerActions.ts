@@ -15,6 +15,7 @@ import { LabAttempt, type StepResult } from '../attempt/labAttempt';
 import type { Question } from '../format/lab';
 import { LabError } from '../running/preparation';
 import { clusterFingerprint, solutionOf, writesFileFor } from '../running/solutions';
+import { isQuestionHeldBack } from '../verdict/openQuestion';
 import { type AdvisedCommand, StepCommands } from '../verdict/stepCommands';
 import { commandsWithUnseenOutput } from '../verdict/unseenOutput';
 import { answerPlaceholder, askQuestion } from './askLearner';
@@ -225,7 +226,8 @@ export function answer(context: CliContext, words: readonly string[], { format }
     const question = attempt.unansweredQuestion;
     if (question && (await reportsFailedCommand(context, { attempt, printer }, format))) printer.print('');
     if (words.length === 0 && question && context.isInteractive && format !== 'json') {
-      if (printer.isBesideGuide) return printer.print(['The guide shows the question.']);
+      if (printer.isBesideGuide && !isQuestionHeldBack(attempt, await StepCommands.of(attempt)))
+        return printer.print(['The guide shows the question.']);
       printer.printOpenQuestion(question);
       return ask(context, { attempt, printer }, question);
     }

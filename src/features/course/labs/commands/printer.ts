@@ -456,7 +456,9 @@ export class LabPrinter {
   }
 
   /** Prints what the learner needs to see above the menu of `kafka-lab lab answer`. */
-  printOpenQuestion(_question: Question): void {}
+  printOpenQuestion(question: Question): void {
+    this.print(...this.questionLines(question), '');
+  }
 
   /** Prints the next portion of a long step, if that begins with this block. Returns whether it does. */
   printPortionAt(_block: ConsoleGroup): boolean {

@@ -10,11 +10,13 @@ import {
   type ConsoleEntry,
   type ConsoleGroup,
   consoleGroupsOf,
+  endOfCommands,
   type Part,
   partsUpTo,
   type Question,
   type Step,
 } from '../format/lab';
+import { isQuestionHeldBack } from '../verdict/openQuestion';
 import { heightOf, pagesOf, type ScreenSize, showPages } from './pages';
 import { inPortions } from './portions';
 import { LabPrinter } from './printer';
@@ -78,9 +80,7 @@ export class ScreenPrinter extends LabPrinter {
   }
 
   override get asksAtOnce(): boolean {
-    const question = this.attempt.unansweredQuestion;
-    const { parts } = this.attempt.step;
-    return !question || this.showsAll || endOfCommands(parts.slice(0, parts.indexOf(question))) === undefined;
+    return this.showsAll || !isQuestionHeldBack(this.attempt);
   }
 
   override printOpenQuestion(question: Question): void {
@@ -185,12 +185,6 @@ export class ScreenPrinter extends LabPrinter {
   private get lines(): string[] {
     return this.sections.at(-1)!;
   }
-}
-
-/** The index after the last console block. Undefined if there is none, or if a question follows it. */
-function endOfCommands(parts: readonly Part[]): number | undefined {
-  const index = parts.findLastIndex(({ kind }) => kind !== 'prose');
-  return parts[index]?.kind === 'console' ? index + 1 : undefined;
 }
 
 /** The text after a step's last commands. In a step with a section "Solution", that text sets the task instead. */

@@ -153,6 +153,12 @@ export function partsUpTo({ parts }: Step, question: Question | undefined): read
   return question ? parts.slice(0, parts.indexOf(question) + 1) : parts;
 }
 
+/** The index after the last console block. Undefined if there is none, or if a question follows it. */
+export function endOfCommands(parts: readonly Part[]): number | undefined {
+  const index = parts.findLastIndex(({ kind }) => kind !== 'prose');
+  return parts[index]?.kind === 'console' ? index + 1 : undefined;
+}
+
 /** @param failedChecks the texts of the checks that fail */
 export function isReached({ checks }: Goal, failedChecks: readonly string[]): boolean {
   return !checks.some(({ text }) => failedChecks.includes(text));

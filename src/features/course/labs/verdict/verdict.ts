@@ -4,6 +4,7 @@ import type { LabAttempt } from '../attempt/labAttempt';
 import type { ConsoleGroup } from '../format/lab';
 import { shapeOf, shapeOfCommand } from './callShape';
 import type { Match } from './matchRuns';
+import { isQuestionHeldBack } from './openQuestion';
 import { damageBy, differenceFromText, hintAbout, type JudgedLine, missIn, missPhrase } from './reasons';
 import { type Remark, remarkOnDeadEnd, remarkOnMiss, remarkOnTypo, remarkOnValue } from './remarks';
 import { isSameCall } from './slips';
@@ -104,7 +105,7 @@ function whatRemains(attempt: LabAttempt, line: JudgedLine): Verdict | undefined
   const worked = matches.filter(({ hasWorked }) => hasWorked).map(({ position }) => commands.all[position]!);
   const hasRunLast = worked.some((each) => each === commands.all.findLast(({ isAsked }) => isAsked));
   const hasReachedGoal = passes(after) && !passes(before);
-  if (attempt.unansweredQuestion && (hasRunLast || (hasReachedGoal && !ahead[0]?.isAsked)))
+  if (attempt.unansweredQuestion && (hasRunLast || hasReachedGoal) && !isQuestionHeldBack(attempt, commands))
     return { kind: 'questionRemains' };
   const hasRunLastChange = worked.some(({ shape }) => shape.changes) && !ahead.some(({ shape }) => shape.changes);
   const seemsDone = passes(after) && (hasRunLast || hasReachedGoal || hasRunLastChange);
