@@ -198,11 +198,12 @@ function addClassCommands(lab: Command, context: CliContext): void {
     .command('report')
     .purpose('reads')
     .argument('<file...>', 'files from learners, or folders with such files')
-    .description('for trainers: show the results of a class in one table')
+    .description('for trainers: show what a class missed, and the results of each learner')
     .addOption(
-      new Option('--format <format>', 'text for people, csv for spreadsheets, json for scripts')
-        .choices(['text', 'csv', 'json'])
-        .default('text'),
+      new Option(
+        '--format <format>',
+        'text for people, html for a projector, csv for spreadsheets, json for scripts; default: text',
+      ).choices(['text', 'html', 'csv', 'json']),
     )
     .addOption(
       new Option(
@@ -210,12 +211,22 @@ function addClassCommands(lab: Command, context: CliContext): void {
         'show only the learners or only the questions; person, and learner on a terminal, give one row for each name',
       ).choices(['learner', 'person', 'question']),
     )
-    .option('--out <file>', 'write a CSV file that a spreadsheet opens with the right encoding')
+    .option(
+      '--out <file>',
+      'write a file; without --format, .html gives a page, .json gives JSON, and any other name gives CSV',
+    )
     .option('--exam <file>', "the exam's file with the answers, to grade its hand-ins")
     .option('--drills <folder>', "a folder with your team's drills, to replay their hand-ins")
-    .addHelpText('after', example('kafka-lab lab report . --format csv', 'kafka-lab lab report . --out class.csv'))
+    .addHelpText(
+      'after',
+      example(
+        'kafka-lab lab report .',
+        'kafka-lab lab report . --out class.html',
+        'kafka-lab lab report . --out class.csv',
+      ),
+    )
     .action(async (files: readonly string[], options) =>
-      (await import('../features/course/labs/commands/report')).report(
+      (await import('../features/course/labs/report/report')).report(
         context,
         files,
         options,

@@ -67,6 +67,14 @@ export function translationOf<Text>(entry: Translations<Text>, language = 'en'):
   return Object.hasOwn(translators, language) ? entry[language as LanguageCode] : undefined;
 }
 
+/** A text of a lab or an exam (`en`), and its translations. */
+export type Texts = Translations<string> & { readonly en: string };
+
+/** The text in a language, or else the original. */
+export function textIn(texts: Texts, language: string): string {
+  return translationOf(texts, language) ?? texts.en;
+}
+
 interface Wording {
   /** The text goes to a pipe, which keeps the words of earlier releases. */
   readonly isReleased?: boolean;

@@ -107,12 +107,7 @@ export const helpSentences = {
   'your name; default: a terminal asks once, else your user name':
     '내 이름. 생략하면 터미널에서는 한 번 묻고, 그 밖에는 사용자 이름을 씁니다',
   'the file to write; default: NAME-LAB.json in this folder': '저장할 파일. 생략하면 이 폴더의 이름-실습.json',
-  'for trainers: show the results of a class in one table': '강사용: 학습자들의 결과를 표 하나로 보여 줍니다',
   'files from learners, or folders with such files': '학습자의 제출 파일 또는 제출 파일이 든 폴더',
-  'text for people, csv for spreadsheets, json for scripts':
-    'text는 사람이 읽는 용도, csv는 스프레드시트용, json은 스크립트용',
-  'write a CSV file that a spreadsheet opens with the right encoding':
-    '스프레드시트에서 한글이 깨지지 않는 CSV 파일로 저장합니다',
   'for authors: create a small example lab that you can edit': '작성자용: 고쳐 쓸 수 있는 작은 예제 실습을 만듭니다',
   'id of the lab and name of its file: lowercase letters, digits and -':
     '실습 ID이자 파일 이름. 영문 소문자, 숫자, -를 쓸 수 있습니다',

@@ -32,6 +32,7 @@ import { realClusterSentences } from './realCluster';
 import { recordSentences } from './records';
 import { rehearsalSentences } from './rehearse';
 import { repairSentences } from './repair';
+import { reportSentences } from './report';
 import { serverSentences } from './servers';
 import { shareSentences } from './share';
 import { siteSentences } from './site';
@@ -64,6 +65,7 @@ export const korean = {
   ...harmSentences,
   ...labSentences,
   ...learnSentences,
+  ...reportSentences,
   ...practiceSentences,
   ...practiceVerdictSentences,
   ...drillSentences,

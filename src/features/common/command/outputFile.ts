@@ -20,17 +20,18 @@ export function writeUserFile(context: CliContext, path: string, content: FileCo
 
 /**
  * Writes a file that the user names. An existing file is replaced only if it is empty or the same command wrote it.
- * @param marker text near the beginning of every file that the command writes. Other files do not contain it
+ * @param markers each file that the command writes has one of these near its beginning. Other files have none
  * @throws CliRefusal if another file has this path, and ClusterFileError
  */
-export function writeOutput(context: CliContext, path: string, text: string, marker: string): void {
-  if (withWriteErrors(path, () => isForeignFile(pathToOpen(path), marker)))
+export function writeOutput(context: CliContext, path: string, text: string, ...markers: readonly string[]): void {
+  if (withWriteErrors(path, () => isForeignFile(pathToOpen(path), markers)))
     throw new CliRefusal(['{0} exists, and was not written by this command. Move it away, or name another file', path]);
   writeUserFile(context, path, text, 'kafka-lab');
 }
 
-function isForeignFile(path: string, marker: string): boolean {
+function isForeignFile(path: string, markers: readonly string[]): boolean {
   const stats = fileSystem().statusIfExists(path);
   if (!stats?.isFile() || stats.size === 0) return false;
-  return !includesText(firstBytes(path, headBytes), marker);
+  const head = firstBytes(path, headBytes);
+  return !markers.some((marker) => includesText(head, marker));
 }

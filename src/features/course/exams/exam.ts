@@ -1,13 +1,5 @@
-import { languageCodes, type Translations, translationOf } from '../../../base/text/language';
+import { languageCodes, type Texts, textIn } from '../../../base/text/language';
 import type { DrillCatalog, DrillFile } from '../drills/format/catalog';
-
-/** A text of the exam's file (`en`), and its translations. */
-export type Texts = Translations<string> & { readonly en: string };
-
-/** The text in a language, or else the original. */
-export function textIn(texts: Texts, language: string): string {
-  return translationOf(texts, language) ?? texts.en;
-}
 
 export interface QuestionTask {
   readonly kind: 'question';
@@ -17,6 +9,8 @@ export interface QuestionTask {
   readonly situation?: Texts;
   /** `exam`: the exam's own question. `note`: a lab's question with a written situation. `step`: one without. */
   readonly source: 'exam' | 'note' | 'step';
+  /** The id of the lab that the question comes from. */
+  readonly lab?: string;
   readonly choices: readonly Texts[];
   /** The original texts of the right choices. Empty in a copy for learners. */
   readonly rightChoices: readonly string[];

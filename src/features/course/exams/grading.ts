@@ -1,4 +1,5 @@
 import { parse } from 'yaml';
+import { textIn } from '../../../base/text/language';
 import type { Phrase } from '../../../base/text/phrase';
 import { fileSystem } from '../../../host/host';
 import { join } from '../../../host/paths';
@@ -9,7 +10,7 @@ import { hostWithProgress } from '../drills/playing/play';
 import { scoreAttempt } from '../drills/scoring/score';
 import type { LearnerAnswer } from '../labs/handIns/classAnswers';
 import { examPrefix, type Grader, type ReplayedDrill, type ReplayedResult } from '../labs/handIns/replayedResult';
-import { type DrillTask, type Exam, type QuestionTask, type Task, textIn } from './exam';
+import type { DrillTask, Exam, QuestionTask, Task } from './exam';
 import {
   type DrillHandIn,
   type ExamHandIn,
@@ -50,6 +51,13 @@ export class ReplayGrader implements Grader {
     const handIn = parseReplayedHandIn(text);
     if (!handIn) return undefined;
     return handIn.kind === 'exam' ? this.gradeExam(handIn, language, progress) : this.gradeDrill(handIn, progress);
+  }
+
+  keyOf(exam: string, number: number, language: string): ReturnType<Grader['keyOf']> {
+    const task = this.exams.get(exam.slice(examPrefix.length))?.tasks[number - 1];
+    if (task?.kind !== 'question') return undefined;
+    const rightChoices = task.choices.filter(({ en }) => task.rightChoices.includes(en));
+    return { rightAnswer: rightChoices.map((choice) => textIn(choice, language)).join(' / '), lab: task.lab };
   }
 
   private async gradeDrill(handIn: DrillHandIn, progress: Phrase): Promise<ReplayedResult> {

@@ -1,11 +1,11 @@
 import { isNode, LineCounter, parseDocument } from 'yaml';
-import { languageCodes } from '../../../base/text/language';
+import { languageCodes, textIn } from '../../../base/text/language';
 import { type Message, PhraseError } from '../../../base/text/phrase';
 import type { CliContext } from '../../common/command/context';
 import type { ExamLinter } from '../labs/commands/lint';
 import type { Finding } from '../labs/format/finding';
 import { lengthGuessingWarnings } from '../labs/lint/guessing';
-import { askedText, type QuestionTask, type Task, textIn } from './exam';
+import { askedText, type QuestionTask, type Task } from './exam';
 import { readExamHead } from './readExam';
 
 /** The part of `kafka-lab lab lint` that checks exams. */

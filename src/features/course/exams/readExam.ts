@@ -1,5 +1,5 @@
 import { parse } from 'yaml';
-import { languageCodes } from '../../../base/text/language';
+import { languageCodes, type Texts } from '../../../base/text/language';
 import { type Message, PhraseError, phraseOf } from '../../../base/text/phrase';
 import { fileSystem } from '../../../host/host';
 import { dirname, join } from '../../../host/paths';
@@ -16,7 +16,7 @@ import { type Lab, type Question, questionsOf, type Step } from '../labs/format/
 import { nestingMessage } from '../labs/format/limits';
 import { BundledNotes, markdownOf, noteOfStep } from '../labs/format/questionNotes';
 import { readLab } from '../labs/format/readLab';
-import { type DrillTask, type Exam, type QuestionTask, type Task, type Texts, textsFrom } from './exam';
+import { type DrillTask, type Exam, type QuestionTask, type Task, textsFrom } from './exam';
 
 const maxTasks = 100;
 const maxPoints = 100;
@@ -132,6 +132,7 @@ class TaskReader {
       situation: hasSituation
         ? textsOf(fields, ['situation'], (each) => textOf(each, 'situation'))
         : textsFrom(situationIn),
+      lab: id,
       source: hasSituation || isBundled ? 'note' : 'step',
       choices: choices.map((_, index) => textsFrom((language) => versionIn(language).question.choices[index]!.text)),
       rightChoices: choices.filter(({ isRight }) => isRight).map(({ text }) => text),

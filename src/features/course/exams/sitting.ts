@@ -1,5 +1,6 @@
 import { array, boolean, literal, number, object, string, variant } from 'valibot';
 import { wholeNumber } from '../../../base/schemas';
+import { type Texts, textIn } from '../../../base/text/language';
 import { ClusterFileError, withFileErrors } from '../../../host/files/fileErrors';
 import { replaceText } from '../../../host/files/wholeText';
 import { unseededRandom } from '../../../host/process/commandState';
@@ -10,7 +11,7 @@ import { CliRefusal } from '../../common/command/context';
 import { type DrillPath, drillPathOf, presentPathOf } from '../drills/format/drillPath';
 import { randomFor } from '../drills/incident/random';
 import type { Move } from '../drills/playing/moves';
-import { type Exam, type Task, type Texts, textIn } from './exam';
+import type { Exam, Task } from './exam';
 
 /** A text in the sitting's language. A sitting of a release before 1.5.0 lacks the other languages (`texts`). */
 interface AskedText {

@@ -61,14 +61,21 @@ export function isPrediction(step: Step, question: Question): boolean {
   return Boolean(question.query) || isGuess(step, question);
 }
 
+/** Empty if the question asks for a value. */
+export function rightChoiceOf({ choices }: Question): string {
+  return choices
+    .filter(({ isRight }) => isRight)
+    .map(({ text }) => text)
+    .join(' / ');
+}
+
 function gradeChoice(question: Question, { text, isRight }: GivenAnswer): AnswerResult {
-  const rightTexts = question.choices.filter((choice) => choice.isRight).map((choice) => choice.text);
   // The stored grade of a choice also holds after a change of the language.
   return {
     question,
     givenAnswer: text,
-    isRight: isRight ?? rightTexts.includes(text),
-    rightAnswer: rightTexts.join(' / '),
+    isRight: isRight ?? isRightChoice(question, text) === true,
+    rightAnswer: rightChoiceOf(question),
   };
 }
 

@@ -8,7 +8,7 @@ import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { localized } from '../../../common/command/language';
 import { printOtherFolders } from '../../../common/command/noCluster';
 import type { FormatOption } from '../../../common/command/output';
-import { isRightChoice, parseAnswer } from '../attempt/answers';
+import { isRightChoice, parseAnswer, rightChoiceOf } from '../attempt/answers';
 import { LabAttempt } from '../attempt/labAttempt';
 import { questionAt, withMovedChoices } from '../attempt/review';
 import { bundledLabsFolder, inLanguage, labHeadsIn } from '../catalog/labCatalog';
@@ -121,8 +121,7 @@ function grade({ attempt, card, question, note }: Missed, input: string): Review
   } catch (error) {
     throw error instanceof LabError ? new CliRefusal(error.phrase) : error;
   }
-  const rightChoices = question.choices.filter((choice) => choice.isRight).map(({ text }) => text);
-  const value = card.value ?? rightChoices.join(' / ');
+  const value = card.value ?? rightChoiceOf(question);
   const isRight = question.query
     ? equalsStoredValue(question.query, said, value)
     : isRightChoice(question, said) === true;

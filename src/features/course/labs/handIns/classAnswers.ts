@@ -1,18 +1,18 @@
-import { languageCodes, type Translations, translationOf } from '../../../../base/text/language';
+import { languageCodes, type Texts, textIn } from '../../../../base/text/language';
 import type { Progress } from '../../../../storage/files/labProgress';
+import { rightChoiceOf } from '../attempt/answers';
 import type { LabAttempt } from '../attempt/labAttempt';
 import { type QuestionPlace, questionAt } from '../attempt/review';
 import { isAfterSolution } from '../attempt/score';
 import { questionsOf } from '../format/lab';
-
-/** A text of a lab's original file (`en`), and its translations. */
-type Texts = Translations<string> & { readonly en: string };
 
 /** A question in a hand-in. It has all languages, so that a report can group learners who read different ones. */
 export interface HandInQuestion extends QuestionPlace {
   readonly text: Texts;
   /** The learner's choice. Undefined without an answer, and if the question asks for a value. */
   readonly choice?: Texts | undefined;
+  /** Only beside `choice`, so that the file gives no answer away. Releases before 1.12.0 did not record it. */
+  readonly rightChoice?: Texts | undefined;
 }
 
 export interface LearnerAnswer extends QuestionPlace {
@@ -46,7 +46,12 @@ export function handInQuestions({ folder, lab, progress }: LabAttempt): readonly
       .map(({ choices }) => choices.findIndex(({ text }) => text === given))
       .find((at) => at >= 0);
     const choice = chosen === undefined ? undefined : textsOf(({ choices }) => choices[chosen]!.text);
-    return { ...place, text: textsOf(({ markdown }) => markdown), choice };
+    return {
+      ...place,
+      text: textsOf(({ markdown }) => markdown),
+      choice,
+      rightChoice: choice && textsOf(rightChoiceOf),
+    };
   });
 }
 
@@ -56,7 +61,7 @@ export function learnerAnswers(
   questions: readonly HandInQuestion[] | undefined,
   language: string,
 ): readonly LearnerAnswer[] {
-  const inLanguage = (texts: Texts | undefined) => texts && (translationOf(texts, language) ?? texts.en);
+  const inLanguage = (texts: Texts | undefined) => texts && textIn(texts, language);
   const places: readonly (QuestionPlace & Partial<HandInQuestion>)[] =
     questions ??
     Object.entries(steps).flatMap(([step, { answers }]) => answers.map((_, index) => ({ step: Number(step), index })));

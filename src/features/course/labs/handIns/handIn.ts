@@ -47,7 +47,13 @@ export function commandHistory(view: StoredCluster): HandIn['commands'] {
 }
 
 const texts = objectWithRest({ en: string() }, string());
-const question = object({ step: wholeNumber(0), index: wholeNumber(0), text: texts, choice: optional(texts) });
+const question = object({
+  step: wholeNumber(0),
+  index: wholeNumber(0),
+  text: texts,
+  choice: optional(texts),
+  rightChoice: optional(texts),
+});
 const handInSchema = object({
   kind: literal(handInKind),
   data: object({

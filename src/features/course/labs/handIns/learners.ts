@@ -43,18 +43,33 @@ export function byLearner({ results, replayed, practice }: ClassWork): readonly 
   });
 }
 
+/** Each learner's best result in each lab, exam and drill. */
+export function bestAttempts({ results, replayed }: ClassWork): Omit<ClassWork, 'practice'> {
+  return {
+    // A wrong answer and a skipped step change no score. So of two equal results, the longer one is the later one.
+    results: bestOfEach(
+      results,
+      (one, other) => compareLabs(one, other) || one.stepsBegun - other.stepsBegun || one.answers - other.answers,
+    ),
+    replayed: bestOfEach(replayed, (one, other) => one.score - other.score),
+  };
+}
+
 /** Of two equal results, the one with more help is the later one. */
 function compareLabs(one: HandInResult, other: HandInResult): number {
   const fields = ['finished', 'score', 'stepsDone', 'solutions', 'hints'] as const;
   return fields.reduce((order, field) => order || Number(one[field]) - Number(other[field]), 0);
 }
 
-function bestOfEach<T extends { readonly lab: string }>(
+function bestOfEach<T extends { readonly name: string; readonly lab: string }>(
   results: readonly T[],
   compare: (one: T, other: T) => number,
 ): readonly T[] {
   const best = new Map<string, T>();
-  for (const result of results) if (compare(result, best.get(result.lab) ?? result) >= 0) best.set(result.lab, result);
+  for (const result of results) {
+    const key = JSON.stringify([result.name, result.lab]);
+    if (compare(result, best.get(key) ?? result) >= 0) best.set(key, result);
+  }
   return [...best.values()];
 }
 

@@ -55,4 +55,13 @@ export interface Grader {
    * @throws CliRefusal with the reason why it has no score
    */
   grade(text: string, language: string, progress: Phrase): Promise<ReplayedResult | undefined>;
+  /**
+   * The right answer to a question of a graded exam, and the id of the lab that the question comes from.
+   * @param exam the field `lab` of a result
+   */
+  keyOf(
+    exam: string,
+    task: number,
+    language: string,
+  ): { readonly rightAnswer: string; readonly lab: string | undefined } | undefined;
 }
