@@ -29,7 +29,9 @@ export function layoutRisks(view: ClusterView, partitions: readonly Partition[])
     const racks = targetReplicas(partition).map((id) => rackOf.get(id));
     if (kind === 'shared-rack') return racks.every(Boolean) && new Set(racks).size < Math.min(racks.length, rackCount);
     if (kind === 'one-replica') return racks.length === 1 && brokers.length > 1;
-    return racks.length > 1 && effectiveMinIsr(view, partition) === racks.length;
+    // After a stop, the next leader's own minimum applies.
+    const needsAll = (leader: number) => effectiveMinIsr(view, { ...partition, leader }) === racks.length;
+    return racks.length > 1 && [partition.leader, ...targetReplicas(partition)].some(needsAll);
   };
   const outages = new Map<string | undefined, Phrase>([
     [offsetsTopic, ['groups cannot commit']],

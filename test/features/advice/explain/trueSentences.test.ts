@@ -87,6 +87,15 @@ test('a failed start names its cause, and first the repair that keeps the record
   expect(await lab.ok(`kafka-get-offsets ${server} --topic pay`)).toBe('pay:0:1\n');
 });
 
+test("a follower's own minimum is a risk, because it may become the leader", async () => {
+  const lab = await labAfter(
+    'kafka-lab init --seed 7 --profile 3.9-zk',
+    `kafka-topics ${server} --create --topic pay --replica-assignment 1:2`,
+    `kafka-configs ${server} --alter --broker 2 --add-config min.insync.replicas=2`,
+  );
+  expect(oneLine(await lab.ok('kafka-lab explain pay'))).toContain('min.insync.replicas needs every replica of pay-0');
+});
+
 test('a rehearsal knows that a starting broker can become the leader', async () => {
   const lab = await labAfter(
     'kafka-lab init --seed 7',
