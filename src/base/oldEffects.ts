@@ -149,6 +149,8 @@ export const oldEffects = {
   logStartWaitsForRecords: '1.11.0',
   /** In a static quorum, a node without controller.quorum.voters registers, and can become the active controller. */
   staticQuorumNeedsNoVoterList: '1.11.0',
+  /** A drill counts an election as preferred if words that the tool ignores say so. */
+  strayWordsMakeElectionPreferred: '1.11.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

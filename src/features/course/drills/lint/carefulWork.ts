@@ -14,13 +14,13 @@ const safeSetting = /(?:^|=)(?:auto\.create\.topics|delete\.topic|unclean\.leade
  * Takes back the penalties for test records, safer defaults, and leaders that leave a slow broker for a while. It runs
  * after all other rules, and never for the solution, so it cannot lower a score.
  */
-export function withCarefulWork({ steps, leftovers }: Judged, best: Judged, atAlert: Moment): Judged {
+export function withCarefulWork({ steps, leftovers }: Judged, best: Judged, atAlert: Moment, release: string): Judged {
   const remaining = leftovers.filter((each) => each.isHarmful || !each.edits.every(isCarefulEdit));
   const hasBadDisk = atAlert.condition.defects.some(({ part }) => part === 'disk');
   const restarts = restartsForSafety(steps);
   const judge = (original: PlayedMove): PlayedMove => {
     const { move, edits } = original;
-    const movesLeaders = isPreferredElection(move) || hasOnly(edits, ({ after }) => after?.kind === 'order');
+    const movesLeaders = isPreferredElection(move, release) || hasOnly(edits, ({ after }) => after?.kind === 'order');
     // The slow broker becomes a follower in the ISR, so writes time out until it has left the ISR.
     const played = hasBadDisk && movesLeaders ? { ...original, broken: [] } : original;
     if (isHarmful(played) || remaining.some(({ cause }) => cause === move)) return played;

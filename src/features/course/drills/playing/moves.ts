@@ -1,6 +1,7 @@
 import { array, is, object, optional, string } from 'valibot';
 import { toBytes, toText } from '../../../../base/bytes';
 import type { Deadline } from '../../../../base/deadline';
+import { releaseHad } from '../../../../base/oldEffects';
 import { deadlineSchema, withValues } from '../../../../base/schemas';
 import { shellText } from '../../../../base/text/shell';
 import { optionValue } from '../../../../base/typedCall';
@@ -86,8 +87,10 @@ export function isHarmless({ words, wasRefused }: Move): boolean {
   return call.action !== call.tool;
 }
 
-/** Whether the command asks for the preferred leaders. */
-export function isPreferredElection({ words }: Move): boolean {
+/** Whether the command asks for the preferred leaders. @param release the one whose rules score the move */
+export function isPreferredElection({ words }: Move, release: string): boolean {
+  const hasOldWords = /^kafka-leader-election.* --election-type[ =]preferred/i.test(words.join(' '));
+  if (hasOldWords && releaseHad(release, 'strayWordsMakeElectionPreferred')) return true;
   const call = readCall(words);
   if (call?.tool === 'kafka-leader-election') return optionValue(call, 'election-type') === 'preferred';
   return call?.tool === 'kafka-preferred-replica-election';

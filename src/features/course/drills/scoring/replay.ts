@@ -1,3 +1,4 @@
+import { releaseOf } from '../../../../base/oldEffects';
 import { english, type Phrase, type Translator } from '../../../../base/text/phrase';
 import { Box } from '../../../../host/box/box';
 import { inScratchFolder } from '../../../../host/files/scratchFolder';
@@ -113,7 +114,8 @@ export class Stage {
         !isHarmful(played) &&
         !played.edits.some((edit) => isEditOf(best, edit)),
     }));
-    const judged = withCarefulWork({ steps: withFreeMoves({ ...outcome, steps }, best), leftovers }, best, atAlert);
+    const withFree = { steps: withFreeMoves({ ...outcome, steps }, best), leftovers };
+    const judged = withCarefulWork(withFree, best, atAlert, play.read(releaseOf));
     return { ...outcome, ...judged, problems, weaknesses };
   }
 
@@ -140,7 +142,7 @@ export class Stage {
       if (played.changes > 0) moment = readMoment();
       const { edits, strengthens } = effectOf(before, moment);
       const writesOwnTopic = played.edits.some(({ after }) => after?.kind === 'records' && !topicIds.has(after.topic!));
-      const isSensible = writesOwnTopic || this.isSensible(move);
+      const isSensible = writesOwnTopic || this.isSensible(move, play.read(releaseOf));
       steps.push({ ...played, edits: [...played.edits, ...edits], strengthens, isSensible });
     }
     play.pass(recoveryMs, 2);
@@ -159,8 +161,8 @@ export class Stage {
     };
   }
 
-  private isSensible(move: Move): boolean {
-    if (isPreferredElection(move)) return true;
+  private isSensible(move: Move, release: string): boolean {
+    if (isPreferredElection(move, release)) return true;
     const options = readCall(move.words)?.options ?? [];
     const parts = [...move.words, ...options.map(({ text }) => text)].join(' ').split(/[ ,]/);
     return this.sensibleEntries.some((entry) => entry.every((word) => parts.includes(word)));

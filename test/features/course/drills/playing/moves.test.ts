@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { thisRelease } from '../../../../../src/base/oldEffects';
 import {
   commandOf,
   isHarmless,
@@ -16,7 +17,14 @@ test.each([
   ['kafka-run-class kafka.admin.LeaderElectionCommand --election-type preferred', true],
   ['kafka-preferred-replica-election --zookeeper z:1', true],
   ['kafka-leader-election --election-type unclean --topic preferred', false],
-])('%s is a preferred election: %s', (line, expected) => expect(isPreferredElection(moveOf(line))).toBe(expected));
+])('%s is a preferred election: %s', (line, expected) =>
+  expect(isPreferredElection(moveOf(line), thisRelease)).toBe(expected),
+);
+
+test('an older hand-in keeps its points for words that the tool ignores', () => {
+  const move = moveOf('kafka-leader-election --election-type unclean -- --election-type preferred');
+  expect([isPreferredElection(move, '1.11.0'), isPreferredElection(move, thisRelease)]).toEqual([true, false]);
+});
 
 test.each([
   ['kafka-topics --exclude-internal -describe', true],
