@@ -1,5 +1,7 @@
 import { basename, dirname } from 'node:path';
+import { helpOfOption } from './cli/optionHelp';
 import { answerCall, runAsProgram, runCaptured } from './commands';
+import { withGitBashPathsRestored } from './features/common/commandsOnPath/gitBashPaths';
 import { withCommasRestored } from './features/common/commandsOnPath/powerShellLists';
 import { type Api, createTestCluster } from './features/waysIn/api/testCluster';
 import { useHost } from './host/host';
@@ -14,8 +16,10 @@ export function main(): void {
   const name = basename(process.argv[1] ?? '').replace(/\.(?:c?js|sh|bat)$/, '');
   const clusterHome = process.env.KAFKA_LAB_HOME ? undefined : clusterHomeOfTool(process.argv[1] ?? '');
   if (clusterHome !== undefined) process.env.KAFKA_LAB_HOME = clusterHome;
-  const words = process.argv.slice(2);
-  const argv = process.platform === 'win32' ? withCommasRestored(words) : words;
+  const typed = process.argv.slice(2);
+  const words = process.env.MSYSTEM ? withGitBashPathsRestored(typed) : typed;
+  const argv =
+    process.platform === 'win32' ? withCommasRestored(words, (option) => helpOfOption(name, words, option)) : words;
   const language = process.env.KAFKA_LAB_TEST_LANGUAGE;
   runAsProgram(name, argv, language ? { ...processStreams, language } : processStreams).then(endProcess);
 }

@@ -9,14 +9,19 @@ const noContext = undefined as unknown as CliContext;
 /** These programs only read. Each has the commands of one entry. */
 const programs = new Map<string | undefined, Command>();
 
+/** The definitions of the commands that a call may mean. */
+export function readingProgram([first = '']: readonly string[]): Command {
+  const entry = entryOf(first);
+  if (!programs.has(entry)) programs.set(entry, programFor(noContext, entry));
+  return programs.get(entry)!;
+}
+
 /** Reads a call of kafka-lab with commander and the definitions of the commands. */
 export function readOwnCall(typed: readonly string[]): TypedCall {
   const argv = typed[0] === 'help' ? [...typed.slice(1), '--help'] : typed;
-  const entry = entryOf(argv[0] ?? '');
-  if (!programs.has(entry)) programs.set(entry, programFor(noContext, entry));
   const verbs: string[] = [];
   const options: CallOption[] = [];
-  let command = programs.get(entry)!;
+  let command = readingProgram(argv);
   let { operands, unknown } = parseOptions(command, argv, options);
   for (let next = subcommandOf(command, operands); next; next = subcommandOf(command, operands)) {
     command = next;

@@ -43,3 +43,15 @@ function optionOf({ name, value }: GivenOption, grammar: Grammar): CallOption {
   const ignoresCase = !('arguments' in grammar) && grammar.some((each) => each.name === name && each.argument?.oneOf);
   return ignoresCase ? { ...option, value: option.value.toLowerCase() } : option;
 }
+
+/** The help texts of an option, such as --topic, in all releases and all commands of a tool. */
+export function optionHelp({ grammar }: ToolSyntax, option: string): readonly string[] {
+  const helpIn = (each: Grammar): readonly string[] => {
+    if (!('arguments' in each))
+      return each.filter(({ name }) => `--${name}` === option).map(({ description }) => description);
+    const own = each.arguments.flatMap((entry) => ('arguments' in entry ? entry.arguments : entry));
+    const inCommands = each.commands?.parsers.flatMap(helpIn) ?? [];
+    return [...own.filter(({ flags }) => flags.includes(option)).map(({ help }) => help), ...inCommands];
+  };
+  return grammar ? releases.flatMap((release) => helpIn(grammar(release))) : [];
+}

@@ -17,6 +17,7 @@ const addedSetting = [
   String.raw`[\w.:-]+=[^\s[\]]*`,
 ].join('|');
 
+/** The options whose lists have a form of their own, or whose definitions do not say that they take a list. */
 const brokenLists: Readonly<Record<string, RegExp>> = {
   '--add-config': new RegExp(`^(?:${addedSetting})(?: (?:${addedSetting}))*$`),
   '--bootstrap-controller': names,
@@ -38,12 +39,23 @@ const brokenLists: Readonly<Record<string, RegExp>> = {
   '--zookeeper': names,
 };
 
-/** Puts back the commas of lists that have passed through npm's shim for PowerShell. */
-export function withCommasRestored(argv: readonly string[]): readonly string[] {
+/** What the help of an option says if the option takes a list. */
+const listHelp = /\bcommas?\b|<list>/i;
+
+/**
+ * Puts back the commas of lists that have passed through npm's shim for PowerShell.
+ * @param helpOf the help texts of the command's options with this name
+ */
+export function withCommasRestored(
+  argv: readonly string[],
+  helpOf: (option: string) => readonly string[],
+): readonly string[] {
   if (!isBelowPowerShell()) return argv;
   return argv.map((word, index) => {
     const [, option = argv[index - 1] ?? '', value = word] = /^(--[\w-]+)=(.*)$/.exec(word) ?? [];
-    const isBrokenList = option.startsWith('--') && !value.includes(',') && brokenLists[option]?.test(value);
+    if (!option.startsWith('--') || value.includes(',') || !value.includes(' ')) return word;
+    const isBrokenList =
+      brokenLists[option]?.test(value) ?? (names.test(value) && helpOf(option).some((help) => listHelp.test(help)));
     return isBrokenList ? word.replaceAll(' ', ',') : word;
   });
 }

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { powerShellQuote } from '../../../../src/base/text/powerShell';
+import { helpOfOption } from '../../../../src/cli/optionHelp';
 import { withCommasRestored } from '../../../../src/features/common/commandsOnPath/powerShellLists';
 import { removeScripts, writeScripts } from '../../../../src/features/common/commandsOnPath/windowsScripts';
 import { spawnSync } from '../../../childProcess.mjs';
@@ -78,6 +79,8 @@ describe('the scripts for Windows', () => {
 
 describe("a list that has passed through npm's shim for PowerShell", () => {
   const systemModules = String.raw`C:\Program Files\WindowsPowerShell\Modules;C:\WindowsPowerShell\v1.0\Modules`;
+  const restored = (argv, name = 'kafka-consumer-groups') =>
+    withCommasRestored(argv, (option) => helpOfOption(name, argv, option));
   const usePowerShell = () =>
     vi.stubEnv('PSModulePath', String.raw`C:\Users\민수\문서\WindowsPowerShell\Modules;${systemModules}`);
 
@@ -90,7 +93,7 @@ describe("a list that has passed through npm's shim for PowerShell", () => {
     ['--bootstrap-server=localhost:9092,localhost:9093'],
   ])('gets its commas back: %s %s', (...typed) => {
     usePowerShell();
-    expect(withCommasRestored(typed.map((word) => word.replaceAll(',', ' ')))).toEqual(typed);
+    expect(restored(typed.map((word) => word.replaceAll(',', ' ')))).toEqual(typed);
   });
 
   test.each([
@@ -104,12 +107,21 @@ describe("a list that has passed through npm's shim for PowerShell", () => {
     ['--topic', 'orders', 'a b'],
   ])('is not confused with a value that has spaces: %s %s', (...typed) => {
     usePowerShell();
-    expect(withCommasRestored(typed)).toEqual(typed);
+    expect(restored(typed)).toEqual(typed);
+  });
+
+  test.each([
+    ['kafka-lab', 'tolerance', '--racks', 'a,a,b', '--controller-racks', 'a,b,c'],
+    ['kafka-jmx', '--attributes', 'Count,Value'],
+  ])('gets its commas back if the definition of the option speaks of a list: %s', (name, ...typed) => {
+    usePowerShell();
+    const broken = typed.map((word) => word.replaceAll(',', ' '));
+    expect(restored(broken, name)).toEqual(typed);
   });
 
   test('is not assumed in cmd', () => {
     vi.stubEnv('PSModulePath', systemModules);
-    expect(withCommasRestored(['--topic', 'a b'])).toEqual(['--topic', 'a b']);
+    expect(restored(['--topic', 'a b'])).toEqual(['--topic', 'a b']);
   });
 });
 
