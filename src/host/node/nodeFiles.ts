@@ -19,9 +19,10 @@ export const nodeFiles: FileSystem = {
   requireAccess: (path, access) => fs.accessSync(path, access === 'read' ? fs.constants.R_OK : fs.constants.W_OK),
   hasAccessList: (path) => {
     if (process.platform === 'win32') return false;
-    // Node cannot read the list. ls prints a plus after the mode.
+    // Node cannot read the list.
     const { spawnSync } = process.getBuiltinModule('node:child_process');
-    return spawnSync('/bin/ls', ['-ldn', '--', path], { encoding: 'utf8', env: {} }).stdout?.[10] === '+';
+    const options = process.platform === 'darwin' ? '-ldne' : '-ldn';
+    return showsAccessList(spawnSync('/bin/ls', [options, '--', path], { encoding: 'utf8', env: {} }).stdout ?? '');
   },
 
   read: (path) => fs.readFileSync(path),
@@ -87,3 +88,6 @@ function placeNew(draft: string, path: string): void {
     fs.renameSync(draft, path);
   }
 }
+
+/** ls prints a plus after the mode. On macOS, an @ for other attributes hides it, and -e adds the list's entries. */
+export const showsAccessList = (listing: string): boolean => listing[10] === '+' || /\n 0: /.test(listing);

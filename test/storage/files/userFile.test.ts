@@ -2,6 +2,7 @@ import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { fileSystem } from '../../../src/host/host';
+import { showsAccessList } from '../../../src/host/node/nodeFiles';
 import { replaceUserFile } from '../../../src/storage/files/userFile';
 import { userFolder } from '../../../src/storage/locations/userFolder';
 import { execFileSync, spawnSync } from '../../childProcess.mjs';
@@ -117,4 +118,12 @@ test('a relative XDG_DATA_HOME is ignored', () => {
   const usual = userFolder();
   vi.stubEnv('XDG_DATA_HOME', '~/.local/share');
   expect(userFolder()).toBe(usual);
+});
+
+test.each([
+  ['-rw-r--r--+ 1 501 20 3 Jan  1 00:00 a\n', true],
+  ['-rw-r--r--@ 1 501 20 3 Jan  1 00:00 a\n 0: 0A1B allow read\n', true],
+  ['-rw-r--r--@ 1 501 20 3 Jan  1 00:00 a\n', false],
+])('ls shows an access list also beside the attributes of macOS: %j', (listing, hasList) => {
+  expect(showsAccessList(listing)).toBe(hasList);
 });

@@ -6,6 +6,7 @@ import { timeText } from '../../../base/text/timeText';
 import { unlessThrown } from '../../../base/unlessFailed';
 import { DamagedFileError } from '../../../host/files/fileErrors';
 import { fileSystem } from '../../../host/host';
+import { basename, dirname, join } from '../../../host/paths';
 import {
   deleteSnapshot,
   importedSnapshotName,
@@ -24,6 +25,7 @@ import type { FormatOption } from '../../common/command/output';
 /** `kafka-lab snapshot save` */
 export function takeSnapshot(context: CliContext, name: string, { force }: { readonly force?: boolean }): void {
   // `kafka-lab import` saves the first state under this name, so that `kafka-lab reset` can return to it.
+  const isSameName = ignoresCaseAt(context.path) ? equalsIgnoringCase : Object.is;
   if (isSameName(name, importedSnapshotName))
     throw new CliRefusal(['The name {0} is reserved for kafka-lab reset. Choose another name', name]);
   const forceCommand = `kafka-lab snapshot save --force ${name}`;
@@ -35,8 +37,13 @@ export function takeSnapshot(context: CliContext, name: string, { force }: { rea
   context.out(localized(context, ['Saved snapshot {0}. To return to it: kafka-lab snapshot restore {0}', name]));
 }
 
-function isSameName(one: string, other: string): boolean {
-  return fileSystem().ignoresCase ? one.toLowerCase() === other.toLowerCase() : one === other;
+const equalsIgnoringCase = (one: string, other: string): boolean => one.toLowerCase() === other.toLowerCase();
+
+/** Windows always ignores case. On macOS and Linux it depends on the disk, so look for the file in capitals. */
+function ignoresCaseAt(path: string): boolean {
+  const files = fileSystem();
+  const inCapitals = files.statusIfExists(join(dirname(path), basename(path).toUpperCase()));
+  return files.ignoresCase === true || (inCapitals !== undefined && inCapitals.ino === files.statusIfExists(path)?.ino);
 }
 
 /** `kafka-lab snapshot restore` */
