@@ -1,4 +1,5 @@
 import { storedWords } from './base/secrets/storedWords';
+import type { Message } from './base/text/phrase';
 import { ColourCodes } from './base/text/visible';
 import { unlessFailed } from './base/unlessFailed';
 import { printNoticeForNodes } from './features/advice/explain/hints/notices';
@@ -185,6 +186,7 @@ async function runNamedCommand(name: string, argv: readonly string[], streams: S
     hasLoggedError: false,
     hasPrintedRecord: false,
     isSignalled: false,
+    warn: (message: Message) => printOwnMessage(streams, terminalTranslator(streams)(message)),
   });
   try {
     if (name === clusterKindCommand || dockerNames.includes(name)) {

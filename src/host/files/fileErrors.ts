@@ -5,7 +5,11 @@ import { dirname } from '../paths';
 
 /** The cluster's file cannot be used. The message is one line that tells the user what to do. */
 export class ClusterFileError extends Error {
-  constructor(readonly phrase: Message) {
+  /** @param damagedPath set if a file of a cluster is damaged. A lesson has its own repair for it */
+  constructor(
+    readonly phrase: Message,
+    readonly damagedPath?: string,
+  ) {
     super(english(phrase));
   }
 }
@@ -30,10 +34,10 @@ export class DamagedFileError extends ClusterFileError {}
 
 /** The error for a cluster's file that was truncated, overwritten or edited. */
 export function damagedFileError(path: string): DamagedFileError {
-  return new DamagedFileError([
-    '{0} is damaged and cannot be read. Create a new cluster with: kafka-lab init --force',
+  return new DamagedFileError(
+    ['{0} is damaged and cannot be read. Create a new cluster with: kafka-lab init --force', path],
     path,
-  ]);
+  );
 }
 
 /** The error if the path no longer points to the opened file. Running the command again helps. */

@@ -1,5 +1,6 @@
 import type { Deadline, TimeLimit } from '../../base/deadline';
 import type { JavaException } from '../../base/jvm/exception';
+import type { Message } from '../../base/text/phrase';
 import type { RealTimeCause } from '../../base/text/realTimeNote';
 import type { WorkBudget } from '../../base/workBudget';
 
@@ -45,6 +46,8 @@ export interface CommandState {
   chosenLanguage?: string | undefined;
   /** The file in which a migration has kept the old cluster. The command reports it at its end. */
   keptOldFile?: string | undefined;
+  /** Prints a message of kafka-lab on the command's standard error. */
+  warn?: ((message: Message) => void) | undefined;
   /** The exception with which a tool of Kafka has ended. */
   toolFailure?: JavaException | undefined;
   /** A tool may end with 0 although its client has logged an error, or although it has read nothing. */

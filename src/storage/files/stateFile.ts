@@ -2,15 +2,14 @@ import { type GenericSchema, is } from 'valibot';
 import { jsonValueOf } from '../../base/schemas';
 import type { Message } from '../../base/text/phrase';
 import { unlessThrown } from '../../base/unlessFailed';
+import { keepDamaged } from '../../host/files/damagedFiles';
 import { NoClusterError, withFileErrors } from '../../host/files/fileErrors';
 import { fileSystem } from '../../host/host';
-import { basename } from '../../host/paths';
 
 /** A JSON file with the state of a lab, a round, a drill or an exam. It is read once, when the object is made. */
 export class StateFile<State> {
   /** Undefined if the file is missing or damaged. It also has the fields that the schema does not name. */
   readonly state: State | undefined;
-  /** An empty file, which a full disk may leave, counts as missing. */
   readonly isDamaged: boolean;
 
   /** @throws ClusterFileError if the file exists, but cannot be read */
@@ -21,7 +20,7 @@ export class StateFile<State> {
     const text = unlessThrown(NoClusterError, () => withFileErrors(path, 'read', () => fileSystem().readText(path)));
     const value = text ? jsonValueOf(text) : undefined;
     this.state = is(schema, value) ? value : undefined;
-    this.isDamaged = !!text && this.state === undefined;
+    this.isDamaged = text !== undefined && this.state === undefined;
   }
 
   /**
@@ -30,10 +29,6 @@ export class StateFile<State> {
    * @throws ClusterFileError
    */
   keepIfDamaged(): Message | undefined {
-    if (!this.isDamaged) return undefined;
-    let kept = `${this.path}.damaged`;
-    for (let count = 2; fileSystem().exists(kept); count++) kept = `${this.path}.damaged-${count}`;
-    withFileErrors(this.path, 'written', () => fileSystem().rename(this.path, kept));
-    return ['{0} is damaged. It is kept as {1}', this.path, basename(kept)];
+    return this.isDamaged ? keepDamaged(this.path) : undefined;
   }
 }

@@ -1,5 +1,6 @@
 import { jsonValueOf } from '../../base/schemas';
 import { unlessFailed } from '../../base/unlessFailed';
+import { keepAndReport } from '../../host/files/damagedFiles';
 import { withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
 import { waitForLock } from '../../host/files/processLock';
@@ -53,10 +54,13 @@ export function stepRunsIn(folder: string): readonly StepRun[] | undefined {
   return runs.map((run: StepRun) => (run.hasFailed ? { problem: 'exit', ...run } : run));
 }
 
-/** Begins an empty list. A user's own file of that name stays. @throws ClusterFileError */
+/** Begins an empty list. A damaged list is kept, and a user's own file of that name stays. @throws ClusterFileError */
 export function resetStepRuns(folder: string): void {
   const path = fileIn(folder);
-  if (fileSystem().exists(path) && !stepRunsIn(folder)) return;
+  if (fileSystem().exists(path) && !stepRunsIn(folder)) {
+    if (!/^(?:\[\{"words"|\[?\0*$)/.test(withFileErrors(path, 'read', () => fileSystem().readText(path)))) return;
+    keepAndReport(path);
+  }
   withFileErrors(path, 'written', () => whileLocked(path, () => replaceText(path, '[]')));
 }
 

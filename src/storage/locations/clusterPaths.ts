@@ -1,4 +1,5 @@
 import { unlessFailed } from '../../base/unlessFailed';
+import { keepDamaged } from '../../host/files/damagedFiles';
 import { ClusterFileError, withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
 import { isLabScratchFolder } from '../../host/files/scratchFolder';
@@ -77,15 +78,43 @@ export const isLabId = (text: string): boolean => /^[a-z0-9]+(?:-[a-z0-9]+)*$/.t
 
 /** The id of the folder's active lab. Commands use that lab's cluster. */
 export function activeLab(home: string): string | undefined {
-  return idIn(home, activeLabFile);
+  const text = textIn(home, activeLabFile);
+  if (text === undefined) return undefined;
+  const id = text.trim();
+  const isWhole = isLabId(id) && (text.endsWith('\n') || mayExist(labFolder(home, id)));
+  return isWhole
+    ? id
+    : (unlessFailed(() => recoverActiveLab(home, id.replace(/^\0+$/, ''))) ?? idIn(home, activeLabFile));
+}
+
+/**
+ * Takes the lesson that was changed last in place of a wiped or cut id. Otherwise commands would use the user's own
+ * cluster without a word. @param start what is left of the id
+ */
+function recoverActiveLab(home: string, start: string): string | undefined {
+  const changedMs = (id: string) => fileSystem().status(labFolder(home, id)).mtimeMs;
+  const [id] = startedLabIds(home)
+    .filter((each) => each.startsWith(start))
+    .sort((one, other) => changedMs(other) - changedMs(one));
+  const { warn } = currentCommand();
+  if (id === undefined || !warn) return id;
+  requireTrusted(clusterFileIn(home));
+  const message = keepDamaged(join(home, activeLabFile));
+  setActiveLab(home, id);
+  warn(message);
+  return id;
+}
+
+function textIn(home: string, file: string): string | undefined {
+  return unlessFailed(() => {
+    const path = join(home, file);
+    // Most folders have no lab, and the exception of a missing file would delay every command.
+    return mayExist(path) ? fileSystem().readText(path) : undefined;
+  });
 }
 
 function idIn(home: string, file: string): string | undefined {
-  const text = unlessFailed(() => {
-    const path = join(home, file);
-    // Most folders have no lab, and the exception of a missing file would delay every command.
-    return mayExist(path) ? fileSystem().readText(path).trim() : undefined;
-  });
+  const text = textIn(home, file)?.trim();
   return text !== undefined && isLabId(text) ? text : undefined;
 }
 

@@ -1,4 +1,5 @@
 import { dataView, toText } from '../../base/bytes';
+import { isWiped, keepAndReport } from '../../host/files/damagedFiles';
 import { ClusterFileError, withFileErrors } from '../../host/files/fileErrors';
 import { journalSuffixes } from '../../host/files/ownership';
 import { unlessMissing } from '../../host/files/unlessMissing';
@@ -9,6 +10,9 @@ import { applicationId, schemaVersion } from './fileLayout';
 /** The byte offsets of the application id and of the schema version (user_version) in SQLite's file header. */
 const applicationIdOffset = 68;
 const versionOffset = 60;
+/** The byte offsets of the size of a page, and of the number of pages. */
+const pageSizeOffset = 16;
+const pageCountOffset = 28;
 export const headerBytes = 100;
 /** The byte offset of the journal mode in the header, and the bytes of each mode. */
 export const journalMode = { offset: 18, rollbackJournal: Uint8Array.of(1, 1), writeAheadLog: Uint8Array.of(2, 2) };
@@ -28,10 +32,10 @@ export function requireCluster(path: string): void {
         stats.isDirectory() ? ['a folder'] : ['a special file'],
       ]);
     if (!isClusterFile(path))
-      throw new ClusterFileError([
-        '{0} is not a cluster of kafka-lab, or it is badly damaged. Move it away, then run: kafka-lab init',
-        path,
-      ]);
+      throw new ClusterFileError(
+        ['{0} is not a cluster of kafka-lab, or it is badly damaged. Move it away, then run: kafka-lab init', path],
+        isWiped(firstBytes(path, headerBytes)) ? path : undefined,
+      );
   });
 }
 
@@ -52,6 +56,15 @@ export function requireReplaceableCluster(path: string): void {
 /** Whether the file starts like a cluster's file. */
 export function isClusterFile(path: string): boolean {
   return applicationIdIn(firstBytes(path, headerBytes)) === applicationId;
+}
+
+/** Keeps the cluster of a lesson under another name if it is wiped or cut. Call it before you replace the file. */
+export function keepBrokenCluster(path: string): void {
+  if (!fileSystem().entryIfExists(path)?.isFile()) return;
+  const header = withFileErrors(path, 'read', () => firstBytes(path, headerBytes));
+  const sizeIn = (view: DataView) => view.getUint16(pageSizeOffset) * view.getUint32(pageCountOffset);
+  const isCut = applicationIdIn(header) === applicationId && fileSystem().status(path).size < sizeIn(dataView(header));
+  if (isWiped(header) || isCut) keepAndReport(path);
 }
 
 /** Whether a cluster's file opens without a migration. */

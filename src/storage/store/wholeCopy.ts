@@ -149,7 +149,7 @@ export function inCurrentLayout(saved: Uint8Array): Uint8Array {
 
 /** The error for a copy whose content is not a valid cluster. */
 export function damagedCopyError(path: string): ClusterFileError {
-  return new ClusterFileError(['{0} is damaged, or was changed by hand. kafka-lab does not use it', path]);
+  return new ClusterFileError(['{0} is damaged, or was changed by hand. kafka-lab does not use it', path], path);
 }
 
 function requireFile(path: string): void {
@@ -160,7 +160,7 @@ function requireFile(path: string): void {
 
 function requireHeader(path: string, header: Uint8Array): void {
   if (applicationIdIn(header) !== applicationId)
-    throw new ClusterFileError(['{0} is not a cluster of kafka-lab, or it is badly damaged', path]);
+    throw new ClusterFileError(['{0} is not a cluster of kafka-lab, or it is badly damaged', path], path);
   const version = versionIn(header);
   if (version > schemaVersion)
     throw new ClusterFileError([

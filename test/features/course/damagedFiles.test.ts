@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { TypedShell } from './labs/verdict/prompt';
 
 test.each([
-  ['a-topic/progress.json', 'lab start 1', ['lab status', 'lab start 1', 'lab hand-in 1'], 'lab start 1 --again'],
+  ['a-topic/progress.json', 'lab start 1', ['lab status', 'lab hand-in 1'], 'lab start 1 --again'],
   ['current-drill/exam.json', 'exam start example', ['exam'], 'exam start example --again'],
   ['current-drill/running.json', 'drill start 1 --seed 1', ['drill'], 'drill quit'],
 ])('a damaged %s is named and kept', async (name, start, readers, replace) => {

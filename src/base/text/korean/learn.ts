@@ -3,6 +3,16 @@ export const learnSentences = {
   '{0} is damaged. It is kept as {1}': '{0} 파일이 손상되어 다음 이름으로 보관했습니다: {1}',
   '{0} is damaged. Repair it, or begin again: kafka-lab lab start {1} --again':
     '{0} 파일이 손상되었습니다. 파일을 고치거나 처음부터 다시 시작하세요: kafka-lab lab start {1} --again',
+  '{0} is damaged. Go on with the lab: kafka-lab lab start {1}':
+    '{0} 파일이 손상되었습니다. 실습을 이어서 하려면: kafka-lab lab start {1}',
+  'The lab goes on at step {0}. Its earlier answers and points are lost.':
+    '{0}단계부터 이어서 합니다. 지금까지의 답과 점수는 복구하지 못했습니다.',
+  '{0} is damaged. Begin the step again: kafka-lab lab reset':
+    '{0} 파일이 손상되었습니다. 이 단계를 다시 시작하세요: kafka-lab lab reset',
+  '{0} is damaged. Make it again from the step before: kafka-lab lab goto {1}, then kafka-lab lab skip':
+    '{0} 파일이 손상되었습니다. 앞 단계에서 다시 만드세요: kafka-lab lab goto {1}, 이어서 kafka-lab lab skip',
+  '{0} is damaged. Begin the exercise again: kafka-lab practice reset':
+    '{0} 파일이 손상되었습니다. 이 문제를 다시 시작하세요: kafka-lab practice reset',
   '{0} is damaged. Repair it or move it away, then try again':
     '{0} 파일이 손상되었습니다. 파일을 고치거나 다른 곳으로 옮긴 뒤 다시 시도하세요',
   'let kafka-lab do the step': '이 단계를 kafka-lab에 맡기고 넘어가기',

@@ -47,6 +47,8 @@ export interface Activity {
   redirect?(argv: readonly string[]): readonly string[];
   /** `kafka-lab lab reset` restores its cluster. */
   readonly canReset?: boolean;
+  /** Names a damaged cluster in its folder, and the repair that loses least. */
+  readonly repairOf?: (path: string) => Message;
 
   readonly closedViews?: ClosedViews;
   /** No hint may say why the cluster fails. */

@@ -24,6 +24,7 @@ export function debriefingParts(home: string): Omit<Activity, 'language' | 'isUn
       return latest?.finishedMs === null ? latest.id : undefined;
     },
     hidesCauses: true,
+    repairOf: (path) => ['{0} is damaged. End the drill: kafka-lab drill quit', path],
   };
 }
 

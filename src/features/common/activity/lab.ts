@@ -1,6 +1,7 @@
+import type { Message } from '../../../base/text/phrase';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { currentHost, fileSystem } from '../../../host/host';
-import { join } from '../../../host/paths';
+import { basename, join } from '../../../host/paths';
 import { type Progress, progressOfLab } from '../../../storage/files/labProgress';
 import { clusterFileIn, labFolder } from '../../../storage/locations/clusterPaths';
 import { operatorFolderOf } from '../../../storage/locations/operatorFolder';
@@ -31,6 +32,20 @@ export function labName(id: string): string {
 const isAtEnd = ({ finishedMs, step, steps }: Progress): boolean =>
   finishedMs !== null && Object.keys(steps).every((each) => Number(each) <= step);
 
+/** A skip saves the beginning of the next step again, and a done step stays done. */
+function repairOf(path: string, id: string, reachedSteps: readonly number[]): Message {
+  const step = /^step-(\d+)\.db$/.exec(basename(path))?.[1];
+  if (step === undefined) return ['{0} is damaged. Begin the step again: kafka-lab lab reset', path];
+  const before = reachedSteps.findLast((each) => each < Number(step));
+  return before === undefined
+    ? ['{0} is damaged. Repair it, or begin again: kafka-lab lab start {1} --again', path, id]
+    : [
+        '{0} is damaged. Make it again from the step before: kafka-lab lab goto {1}, then kafka-lab lab skip',
+        path,
+        before,
+      ];
+}
+
 export function labActivity(home: string, id: string): Activity {
   const fromProgress = <T>(read: (progress: Progress) => T): T | undefined => {
     const progress = unlessFailed(() => progressOfLab(home, id));
@@ -55,6 +70,7 @@ export function labActivity(home: string, id: string): Activity {
     answerCommand: (line) => commandForAnswer('lab answer', line),
     help: () => (folder === undefined ? [...help, statusHelp] : help),
     canReset: true,
+    repairOf: (path) => repairOf(path, id, fromProgress(({ steps }) => Object.keys(steps).map(Number)) ?? []),
     ...(folder !== undefined && operatorParts(folder)),
   };
 }

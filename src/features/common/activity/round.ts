@@ -80,6 +80,7 @@ export function roundActivity(home: string): Activity {
     answerCommand: (line) => commandForAnswer('practice answer', line),
     redirect: withPracticeForLab,
     canReset: true,
+    repairOf: (path) => ['{0} is damaged. Begin the exercise again: kafka-lab practice reset', path],
     closedViews: { view: closedView, explain: closedView, picture: 'practice' },
     isFromMemory: true,
     refusalOf: (names) =>

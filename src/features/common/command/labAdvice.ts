@@ -1,3 +1,6 @@
+import type { Message } from '../../../base/text/phrase';
+import { basename, dirname } from '../../../host/paths';
+import { labsFolderName } from '../../../storage/locations/clusterPaths';
 import { currentActivity } from '../activity/current';
 
 /** Adapts a message for a terminal. A new cluster would end a lab, but the lab can restore that of its step. */
@@ -5,4 +8,11 @@ export function withLabAdvice(message: string): string {
   return message.replace(/kafka-lab init --force(?: --empty| --(?:profile|compose) [\w.-]+)*/, (command) =>
     currentActivity().canReset ? 'kafka-lab lab reset' : command,
   );
+}
+
+/** The advice for a damaged copy of the cluster that belongs to the present lab, round or drill. */
+export function repairInLesson(path: string): Message | undefined {
+  const { clusterId, repairOf } = currentActivity();
+  const folder = dirname(path);
+  return basename(folder) === clusterId && basename(dirname(folder)) === labsFolderName ? repairOf?.(path) : undefined;
 }

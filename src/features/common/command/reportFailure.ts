@@ -7,7 +7,7 @@ import { BrokenPipeError } from '../../../host/terminal/output';
 import { InputInterrupted, type Streams } from '../../../host/terminal/streams';
 import { failureText } from '../../../storage/sessions/failureText';
 import { openSessions } from '../../../storage/sessions/openSessions';
-import { withLabAdvice } from './labAdvice';
+import { repairInLesson, withLabAdvice } from './labAdvice';
 import { terminalTranslator } from './language';
 import { withWayBack } from './noCluster';
 import { printOwnMessage } from './ownText';
@@ -24,7 +24,8 @@ export function reportFailure(error: unknown, streams: Streams, translate: Trans
     printOwnMessage(streams, translate(message));
     return 1;
   }
-  for (const line of failureText(error, openSessions(), currentCommand().environment.KAFKA_LAB_DEBUG !== undefined))
+  const isDebugging = currentCommand().environment.KAFKA_LAB_DEBUG !== undefined;
+  for (const line of failureText(error, openSessions(), isDebugging, repairInLesson))
     printOwnMessage(streams, isTerminal(2) ? withLabAdvice(translate(line)) : translate(line));
   return 1;
 }

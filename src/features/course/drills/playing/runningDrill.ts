@@ -12,6 +12,7 @@ import { makeTrustedFolder } from '../../../../storage/files/createCluster';
 import { StateFile } from '../../../../storage/files/stateFile';
 import { activeLab, clusterFileIn, isPartOfCluster, setActiveLab } from '../../../../storage/locations/clusterPaths';
 import { drillFolder, drillLabId, isDrillRunning, runningDrillFile } from '../../../../storage/locations/drillFolder';
+import { keepBrokenCluster } from '../../../../storage/store/clusterFile';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import type { DrillCatalog, DrillFile } from '../format/catalog';
 import { type DrillPath, drillPathOf, presentPathOf } from '../format/drillPath';
@@ -257,6 +258,7 @@ function recordIn(path: string): DrillRecord | undefined {
 
 /** Opens all commands again. They still use the drill's cluster. */
 export function endDrill(home: string): void {
+  keepBrokenCluster(clusterFileIn(drillFolder(home)));
   for (const path of [runningDrillFile(home), nextRecordFile(home)]) removeFile(path);
 }
 

@@ -1,6 +1,7 @@
 import { toText } from '../../../../base/bytes';
 import { jsonValueOf } from '../../../../base/schemas';
 import { normalizedText } from '../../../../base/text/textEncoding';
+import { isWiped } from '../../../../host/files/damagedFiles';
 import { ClusterFileError, withFileErrors } from '../../../../host/files/fileErrors';
 import { requireTrusted } from '../../../../host/files/ownership';
 import { fileSystem } from '../../../../host/host';
@@ -18,7 +19,13 @@ import { keepPreparedFiles, type NamedFiles, plainFilesIn } from '../../../../st
 import { bytesToExport, restoreCluster, saveCluster } from '../../../../storage/files/savedClusters';
 import { clusterFileIn, labFolder } from '../../../../storage/locations/clusterPaths';
 import { operatorFolderOf, preparedFolderName } from '../../../../storage/locations/operatorFolder';
-import { firstBytes, isClusterFile, pathExists } from '../../../../storage/store/clusterFile';
+import {
+  firstBytes,
+  headerBytes,
+  isClusterFile,
+  keepBrokenCluster,
+  pathExists,
+} from '../../../../storage/store/clusterFile';
 import { inLanguage } from '../catalog/labCatalog';
 import { ownId, withId } from '../catalog/ownId';
 import type { Lab } from '../format/lab';
@@ -44,6 +51,17 @@ function swapName(name: string): string {
 
 /** Whether a file belongs to one attempt at the lab: the lab's text, a translation, or the beginning of a step. */
 const isAttemptFile = (name: string) => /^(?:lab(?:\.[a-z]{2})?\.md|step-\d+\.(?:db|json))$/.test(name);
+
+/** A lab's text and its translations, with the names of their copies in the lab's folder. */
+export function textsOf(file: string): readonly { readonly name: string; readonly text: string }[] {
+  return [file, ...editionsOf(file)].map((path) => {
+    const language = codeInName(path);
+    return {
+      name: language === undefined ? markdownName : translationOf(markdownName, language),
+      text: normalizedText(fileSystem().read(path)),
+    };
+  });
+}
 
 /**
  * The folder of a lab that a learner has started, beside the learner's own cluster. It contains the lab's cluster, the
@@ -73,13 +91,7 @@ export class LabFolder {
    * @throws ClusterFileError
    */
   begin(file: string): void {
-    const texts = [file, ...editionsOf(file)].map((path) => {
-      const language = codeInName(path);
-      return {
-        name: language === undefined ? markdownName : translationOf(markdownName, language),
-        text: normalizedText(fileSystem().read(path)),
-      };
-    });
+    const texts = textsOf(file);
     makeTrustedFolder(this.path);
     this.replaceFiles(texts);
   }
@@ -146,6 +158,7 @@ export class LabFolder {
     makeTrustedFolder(this.path);
     const presentPath = join(this.path, presentName);
     withFileErrors(this.path, 'written', () => fileSystem().write(presentPath, cluster, { mode: 0o644 }));
+    keepBrokenCluster(this.cluster);
     restoreCluster(presentPath, this.cluster);
     this.replaceFiles(attemptFiles.filter(({ name }) => name !== presentName));
     const prepared = Object.entries(files).filter(([name]) => name.startsWith(preparedPrefix));
@@ -190,6 +203,7 @@ export class LabFolder {
 
   /** Saves the cluster as the beginning of a step. @throws ClusterFileError */
   saveStepStart(step: number): void {
+    keepBrokenCluster(this.stepStartPath(step));
     saveCluster(this.cluster, this.stepStartPath(step));
   }
 
@@ -200,6 +214,7 @@ export class LabFolder {
 
   /** Restores the cluster as it was at the beginning of a step. @throws ClusterFileError */
   restoreStep(step: number): void {
+    keepBrokenCluster(this.cluster);
     restoreCluster(this.stepStartPath(step), this.cluster);
   }
 
@@ -209,9 +224,9 @@ export class LabFolder {
   }
 }
 
-/** Whether kafka-lab wrote a file. An empty file counts too: the disk may have been full. */
+/** Whether kafka-lab wrote a file. A wiped file counts too. */
 function isLabFile(path: string): boolean {
-  if (fileSystem().status(path).size === 0) return true;
+  if (isWiped(firstBytes(path, headerBytes))) return true;
   // A lab's text begins with "---" (YAML front matter). The progress file begins with "{" (JSON).
   return path.endsWith('.db') ? isClusterFile(path) : /^(?:---\s|\{)/.test(toText(firstBytes(path, 4)));
 }

@@ -1,6 +1,7 @@
 import { is, record, string } from 'valibot';
 import { toBytes, toText } from '../../../../base/bytes';
 import { jsonValueOf } from '../../../../base/schemas';
+import { keepAndReport } from '../../../../host/files/damagedFiles';
 import { withFileErrors } from '../../../../host/files/fileErrors';
 import { replaceText } from '../../../../host/files/wholeText';
 import { fileSystem } from '../../../../host/host';
@@ -35,6 +36,7 @@ export function restoreOperatorFiles(labPath: string, step: number): void {
   const path = copyPath(labPath, step);
   if (!fileSystem().exists(path)) return;
   const texts = jsonValueOf(withFileErrors(path, 'read', () => fileSystem().readText(path)));
-  if (!is(record(string(), string()), texts)) return;
-  keepPreparedFiles(labPath, new Map(Object.entries(texts).map(([name, text]) => [name, toBytes(text, 'base64')])));
+  if (is(record(string(), string()), texts))
+    keepPreparedFiles(labPath, new Map(Object.entries(texts).map(([name, text]) => [name, toBytes(text, 'base64')])));
+  else keepAndReport(path);
 }

@@ -109,9 +109,13 @@ export function labThatTeaches(
 
 const bundledIdOf = (path: string): string => basename(path, '.md').replace(/^\d+-/, '');
 
+export function bundledLabPath(packageFolder: string, id: string): string | undefined {
+  return originalsIn(bundledLabsFolder(packageFolder)).find((each) => bundledIdOf(each) === id);
+}
+
 /** The title of the package's lab with this id, in a language if it was translated. It reads no other lab. */
 export function bundledLabTitle(packageFolder: string, id: string, language: string): string | undefined {
-  const path = originalsIn(bundledLabsFolder(packageFolder)).find((each) => bundledIdOf(each) === id);
+  const path = bundledLabPath(packageFolder, id);
   return path && (frontMatterOf(translationOf(path, language)) ?? frontMatterOf(path))?.title;
 }
 

@@ -14,7 +14,7 @@ import { localized } from '../../../common/command/language';
 import { withOtherFolders } from '../../../common/command/noCluster';
 import { printWrapped } from '../../../common/command/output';
 import { writeOutput } from '../../../common/command/outputFile';
-import { requireIntactProgress } from '../attempt/damagedFiles';
+import { requireIntactLab } from '../attempt/damagedFiles';
 import { LabAttempt } from '../attempt/labAttempt';
 import { bundledLab, textIfUsable } from '../catalog/labCatalog';
 import { handInQuestions } from '../handIns/classAnswers';
@@ -74,7 +74,7 @@ function namedAttempt(context: CliContext, name: string): LabAttempt {
     each && isLabId(each) ? LabAttempt.find(context, context.home, each) : undefined;
   const attempt = find(name) ?? find(id);
   if (attempt) return attempt;
-  if (isLabId(id ?? name)) requireIntactProgress(context.home, id ?? name);
+  if (isLabId(id ?? name)) requireIntactLab(context, id ?? name);
   throw new CliRefusal(withOtherFolders(context, ['You have not started the lab {0} in this folder', name]));
 }
 

@@ -9,7 +9,7 @@ import { userLanguage, userTranslator } from '../../../common/command/language';
 import { withOtherFolders } from '../../../common/command/noCluster';
 import { keepsOldText } from '../../../common/command/oldText';
 import type { FormatOption } from '../../../common/command/output';
-import { requireIntactProgress } from '../attempt/damagedFiles';
+import { requireIntactLab } from '../attempt/damagedFiles';
 import { commandsToRepeat } from '../attempt/failedCommand';
 import { LabAttempt, type StepResult } from '../attempt/labAttempt';
 import type { Question } from '../format/lab';
@@ -38,8 +38,8 @@ export interface LabContext {
  */
 export function requireAttempt(context: CliContext): LabAttempt {
   const id = activeLab(context.home);
+  if (id !== undefined) requireIntactLab(context, id);
   const attempt = id === undefined ? undefined : LabAttempt.find(context, context.home, id);
-  if (!attempt && id !== undefined) requireIntactProgress(context.home, id);
   if (!attempt)
     throw new CliRefusal(
       withOtherFolders(context, [

@@ -11,7 +11,7 @@ import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { printHintLine } from '../../../common/command/hint';
 import { localized, userLanguage } from '../../../common/command/language';
 import type { FormatOption } from '../../../common/command/output';
-import { keepIfDamaged, requireIntactProgress } from '../attempt/damagedFiles';
+import { keepDamagedFiles, repairLab, requireIntactLab } from '../attempt/damagedFiles';
 import { LabAttempt } from '../attempt/labAttempt';
 import { LabFolder } from '../attempt/labFolder';
 import { isCompleted } from '../attempt/score';
@@ -51,6 +51,7 @@ export async function start(context: CliContext, name: string, options: StartOpt
   const labFile = { ...found, lab: labToStart(context, home, found, !options.again) };
   if (!hasKnownEncoding(found.path)) printHintLine(context.streams, localized(context, encodingMessage(found.path)));
   const { id, profiles, variants } = labFile.lab.frontMatter;
+  if (!options.again) repairLab(context, labFile, options.lang ?? userLanguage(context));
   const lastAttempt = LabAttempt.find(context, home, id);
   const isResumed = !options.again && lastAttempt !== undefined && lastAttempt.progress.finishedMs === null;
   const language = options.lang ?? (isResumed ? lastAttempt.progress.language : userLanguage(context));
@@ -76,7 +77,6 @@ export async function start(context: CliContext, name: string, options: StartOpt
   else {
     const folder = new LabFolder(home, id);
     folder.requireNoUserFilesToOverwrite();
-    if (!options.again) requireIntactProgress(home, id);
     // A variant is one scenario of the lab: a list of set-up commands.
     const setups = [...variants[variant]!, ...labFile.lab.steps.flatMap((step) => step.setup)];
     await requireConsent(context, labFile.path, setups, options);
@@ -84,7 +84,7 @@ export async function start(context: CliContext, name: string, options: StartOpt
     const allowShell = options.shell === true;
     if (!allowShell && setups.length > 0 && !isBundledLab(labFile.path, context.packageFolder))
       await namingLineIn(found.path, tryFirstSetup(context, labFile.lab, labOptions));
-    keepIfDamaged(context, progressFileIn(folder.path));
+    keepDamagedFiles(context, folder, labFile.path);
     try {
       attempt = await LabAttempt.begin(context, home, labFile.path, labFile.lab, labOptions, allowShell);
     } catch (error) {
@@ -132,6 +132,7 @@ function findLabFile(context: CliContext, name: string): LabFile {
     const { state, isDamaged } = progressFileIn(folder.path);
     const lab = (state || isDamaged) && folder.lab(state?.language ?? 'en');
     if (lab) return { path: folder.markdownPath, lab };
+    requireIntactLab(context, name);
     throw new CliRefusal(['There is no lab {0}. See the labs: kafka-lab lab list', name]);
   }
   return readLabFile(name);

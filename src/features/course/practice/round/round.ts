@@ -3,6 +3,7 @@ import { restoreCluster } from '../../../../storage/files/savedClusters';
 import { resetStepRuns, stepRunsIn } from '../../../../storage/files/stepRuns';
 import { activeLab, clusterFileIn, setActiveLab } from '../../../../storage/locations/clusterPaths';
 import { isPractising, practiceFolder, practiceLabId } from '../../../../storage/locations/practiceFolder';
+import { keepBrokenCluster } from '../../../../storage/store/clusterFile';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { userLanguage } from '../../../common/command/language';
 import { Sandbox } from '../../labs/running/sandbox';
@@ -125,6 +126,7 @@ export class Round {
       // This deletes the data for undo, which would take back the set-up.
       this.context.withCluster(sandbox.cluster, (session) => session.store.compact());
       makeTrustedFolder(folder);
+      keepBrokenCluster(clusterFileIn(folder));
       restoreCluster(sandbox.cluster, clusterFileIn(folder));
       this.stored.start = { ...start, failures: [...start.failures] };
     });
