@@ -1,5 +1,5 @@
 import { basename, dirname } from 'node:path';
-import { helpOfOption } from './cli/optionHelp';
+import { ownOptionHelp } from './cli/readOwnCall';
 import { answerCall, runAsProgram, runCaptured } from './commands';
 import { withGitBashPathsRestored } from './features/common/commandsOnPath/gitBashPaths';
 import { withCommasRestored } from './features/common/commandsOnPath/powerShellLists';
@@ -18,8 +18,7 @@ export function main(): void {
   if (clusterHome !== undefined) process.env.KAFKA_LAB_HOME = clusterHome;
   const typed = process.argv.slice(2);
   const words = process.env.MSYSTEM ? withGitBashPathsRestored(typed) : typed;
-  const argv =
-    process.platform === 'win32' ? withCommasRestored(words, (option) => helpOfOption(name, words, option)) : words;
+  const argv = process.platform === 'win32' ? withCommasRestored(name, words, ownOptionHelp) : words;
   const language = process.env.KAFKA_LAB_TEST_LANGUAGE;
   runAsProgram(name, argv, language ? { ...processStreams, language } : processStreams).then(endProcess);
 }

@@ -603,12 +603,11 @@ test("only replaceUserFile replaces a user's file", () => {
   const below = (folder: string, names: string) => names.split(' ').map((name) => `${folder}/${name}.ts`);
   const inOwnFolders = [
     'features/course/learn/learnerHome.ts',
-    'storage/files/stateFile.ts',
     ...below('features/advice', 'explain/diagnosis/trials rehearse/reassign'),
     ...below('features/common', 'commandsOnPath/programEnvironment'),
     ...below('features/course', 'exams/sitting practice/round/practiceFile practice/round/skippedOffers'),
     ...below('features/course/drills', 'playing/runningDrill scoring/replay scoring/results'),
-    ...below('features/course/labs', 'attempt/labFolder attempt/operatorFiles commands/handIn'),
+    ...below('features/course/labs', 'attempt/damagedFiles attempt/labFolder attempt/operatorFiles commands/handIn'),
     ...below('features/course/labs', 'real/kafkaHome running/sandbox'),
     ...below('features/operations', 'docker/copy servers/brokerLogs servers/markedDirs'),
     ...below('features/waysIn', 'serve/servedPorts'),

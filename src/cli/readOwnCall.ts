@@ -10,7 +10,7 @@ const noContext = undefined as unknown as CliContext;
 const programs = new Map<string | undefined, Command>();
 
 /** The definitions of the commands that a call may mean. */
-export function readingProgram([first = '']: readonly string[]): Command {
+function readingProgram([first = '']: readonly string[]): Command {
   const entry = entryOf(first);
   if (!programs.has(entry)) programs.set(entry, programFor(noContext, entry));
   return programs.get(entry)!;
@@ -33,6 +33,15 @@ export function readOwnCall(typed: readonly string[]): TypedCall {
   if (unknown.some(isHelp)) options.push(callOption('help'));
   const parsed = { verbs, options, operands, strayWords: unknown.filter((word) => !isHelp(word)) };
   return typedCall('kafka-lab', parsed, command.declaredPurpose ?? { effect: 'reads' });
+}
+
+/** What the definitions of the commands that a call may mean say about an option, such as --racks. */
+export function ownOptionHelp(argv: readonly string[], option: string): readonly string[] {
+  const helpIn = ({ options, commands }: Command): readonly string[] => [
+    ...options.filter(({ long }) => long === option).map(({ flags, description }) => `${flags} ${description}`),
+    ...commands.flatMap(helpIn),
+  ];
+  return helpIn(readingProgram(argv));
 }
 
 const isHelp = (word: string): boolean => word === '--help' || word === '-h';

@@ -1,4 +1,5 @@
-import type { Message } from '../../../base/text/phrase';
+import { type Message, type Phrase, phraseOf } from '../../../base/text/phrase';
+import { ClusterFileError } from '../../../host/files/fileErrors';
 import { basename, dirname } from '../../../host/paths';
 import { labsFolderName } from '../../../storage/locations/clusterPaths';
 import { currentActivity } from '../activity/current';
@@ -15,4 +16,10 @@ export function repairInLesson(path: string): Message | undefined {
   const { clusterId, repairOf } = currentActivity();
   const folder = dirname(path);
   return basename(folder) === clusterId && basename(dirname(folder)) === labsFolderName ? repairOf?.(path) : undefined;
+}
+
+/** The message of an error after which a prompt goes on. */
+export function phraseInLesson(error: unknown): Phrase {
+  const path = error instanceof ClusterFileError ? error.damagedPath : undefined;
+  return (path === undefined ? undefined : repairInLesson(path)) ?? phraseOf(error);
 }

@@ -1,7 +1,6 @@
 import { wrapLine } from '../../../base/text/columns';
 import { printEnvelope } from '../../../base/text/envelope';
 import type { Message } from '../../../base/text/phrase';
-import { phraseOf } from '../../../base/text/phrase';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { currentHost } from '../../../host/host';
 import { dirname } from '../../../host/paths';
@@ -11,6 +10,7 @@ import { baseHome, clusterHome, homeInUse } from '../../../storage/locations/clu
 import { shortWords } from '../../common/activity/activity';
 import type { OpenPrompt } from '../../common/activity/promptGuide';
 import { type CliContext, CliExit, CliRefusal } from '../../common/command/context';
+import { phraseInLesson } from '../../common/command/labAdvice';
 import { localized, userLanguage, userTranslator } from '../../common/command/language';
 import { type FormatOption, printWrapped } from '../../common/command/output';
 import { canOfferShell, coursePrompt } from '../../common/command/shellOffer';
@@ -86,7 +86,7 @@ function warnOfDamagedFiles(context: CliContext): void {
   try {
     readPractice(context.home);
   } catch (error) {
-    context.err(localized(context, phraseOf(error)));
+    context.err(localized(context, phraseInLesson(error)));
   }
 }
 

@@ -1,4 +1,3 @@
-import { phraseOf } from '../../../base/text/phrase';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { notFoundExitCode } from '../../../host/process/exitCodes';
 import { stepRunsIn } from '../../../storage/files/stepRuns';
@@ -8,6 +7,7 @@ import { terminalCanvas } from '../../common/command/canvas';
 import type { CliContext } from '../../common/command/context';
 import { isBesideGuide } from '../../common/command/guide';
 import { ignoreFailedSearch } from '../../common/command/hint';
+import { phraseInLesson } from '../../common/command/labAdvice';
 import { localized } from '../../common/command/language';
 import type { LabAttempt } from '../../course/labs/attempt/labAttempt';
 import { momentOf, type StepMoment } from '../../course/labs/verdict/stepMoment';
@@ -67,7 +67,9 @@ export class LabCoach {
   private async judgeExercise(context: CliContext): Promise<void> {
     this.practice ??= new (await import('../../course/practice/commands/coach')).PracticeCoach();
     // The prompt must stay, so that the learner can skip a broken exercise.
-    await this.practice.afterLine(context).catch((error: unknown) => context.err(localized(context, phraseOf(error))));
+    await this.practice
+      .afterLine(context)
+      .catch((error: unknown) => context.err(localized(context, phraseInLesson(error))));
   }
 
   /** Some tools print an error, and exit with 0. */

@@ -1,5 +1,5 @@
 import { withEnglishPromptWord } from '../../../base/text/korean/promptWords';
-import { type Phrase, phraseOf } from '../../../base/text/phrase';
+import type { Phrase } from '../../../base/text/phrase';
 import { scanShell } from '../../../base/text/typedWords';
 import { currentHost } from '../../../host/host';
 import type { Prompt } from '../../../host/interfaces/terminal';
@@ -7,6 +7,7 @@ import { isBroker } from '../../../sim/model/liveness';
 import { pathExists } from '../../../storage/store/clusterFile';
 import { activityIn, currentActivity } from '../../common/activity/current';
 import type { CliContext } from '../../common/command/context';
+import { phraseInLesson } from '../../common/command/labAdvice';
 import { localized } from '../../common/command/language';
 import { LabAttempt } from '../../course/labs/attempt/labAttempt';
 import { toolCall } from './toolCall';
@@ -61,7 +62,7 @@ function promptText(context: CliContext): string {
     const place: Phrase = activityPlace ?? ['{0} brokers', `${running}/${brokers.length}`];
     return `${dim(`${time} ${localized(context, place)}`)} $ `;
   } catch (error) {
-    context.err(localized(context, phraseOf(error)));
+    context.err(localized(context, phraseInLesson(error)));
     return '$ ';
   }
 }

@@ -1,6 +1,6 @@
 import { translatorFor } from '../../../base/text/language';
-import { phraseOf } from '../../../base/text/phrase';
 import { cliContext, runAsProgram } from '../../../commands';
+import { phraseInLesson } from '../../../features/common/command/labAdvice';
 import { shellClocks } from '../../../features/common/command/shellClock';
 import { shellDisks } from '../../../features/common/command/shellDisks';
 import { commandNames } from '../../../features/common/commandsOnPath/links';
@@ -170,7 +170,7 @@ export class PromptLoop {
     } catch (error) {
       await runProcess(this.place(), () => {
         if (!(error instanceof ProcessInterrupted))
-          output.printMessage(translatorFor(link.settings.language)(phraseOf(error)));
+          output.printMessage(translatorFor(link.settings.language)(phraseInLesson(error)));
         output.flush();
       });
       return undefined;

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { powerShellQuote } from '../../../../src/base/text/powerShell';
-import { helpOfOption } from '../../../../src/cli/optionHelp';
+import { ownOptionHelp } from '../../../../src/cli/readOwnCall';
 import { withCommasRestored } from '../../../../src/features/common/commandsOnPath/powerShellLists';
 import { removeScripts, writeScripts } from '../../../../src/features/common/commandsOnPath/windowsScripts';
 import { spawnSync } from '../../../childProcess.mjs';
@@ -79,8 +79,7 @@ describe('the scripts for Windows', () => {
 
 describe("a list that has passed through npm's shim for PowerShell", () => {
   const systemModules = String.raw`C:\Program Files\WindowsPowerShell\Modules;C:\WindowsPowerShell\v1.0\Modules`;
-  const restored = (argv, name = 'kafka-consumer-groups') =>
-    withCommasRestored(argv, (option) => helpOfOption(name, argv, option));
+  const restored = (argv, name = 'kafka-consumer-groups') => withCommasRestored(name, argv, ownOptionHelp);
   const usePowerShell = () =>
     vi.stubEnv('PSModulePath', String.raw`C:\Users\민수\문서\WindowsPowerShell\Modules;${systemModules}`);
 
