@@ -8,6 +8,7 @@ import { useHost } from './host/host';
 import { nodeHost } from './host/node/nodeHost';
 import { programSupport } from './host/node/shell/programSupport';
 import { processStreams } from './host/node/terminal/processStreams';
+import { toolOptionHelp } from './kafka/tools/readToolCall';
 import { clusterHomeOfTool } from './storage/locations/kafkaHome';
 
 /** The entry point. The name of the started file selects the tool. That file is a launcher or a link to one. */
@@ -18,7 +19,8 @@ export function main(): void {
   if (clusterHome !== undefined) process.env.KAFKA_LAB_HOME = clusterHome;
   const typed = process.argv.slice(2);
   const words = process.env.MSYSTEM ? withGitBashPathsRestored(typed) : typed;
-  const argv = process.platform === 'win32' ? withCommasRestored(name, words, ownOptionHelp) : words;
+  const helpOf = (option: string) => toolOptionHelp(name, option) ?? ownOptionHelp(words, option);
+  const argv = process.platform === 'win32' ? withCommasRestored(words, helpOf) : words;
   const language = process.env.KAFKA_LAB_TEST_LANGUAGE;
   runAsProgram(name, argv, language ? { ...processStreams, language } : processStreams).then(endProcess);
 }

@@ -1,5 +1,5 @@
 import { type TypedCall, typedCall } from '../../base/typedCall';
-import { parsedWords, type ToolSyntax } from '../parsing/toolSyntax';
+import { optionHelp, parsedWords, type ToolSyntax } from '../parsing/toolSyntax';
 import { syntax as acls } from './acls/versions';
 import { syntax as brokerApiVersions } from './broker-api-versions/options';
 import { syntax as cluster } from './cluster/versions';
@@ -82,4 +82,10 @@ export function readToolCall(name: string, argv: readonly string[]): TypedCall {
   }
   const syntax = toolSyntaxes[name]?.() ?? notSimulated;
   return typedCall(name, parsedWords(syntax, argv), syntax);
+}
+
+/** The help texts of a tool's option. Undefined for another program. */
+export function toolOptionHelp(name: string, option: string): readonly string[] | undefined {
+  const syntax = toolSyntaxes[name]?.();
+  return syntax && optionHelp(syntax, option);
 }

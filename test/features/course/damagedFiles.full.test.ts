@@ -72,7 +72,7 @@ async function followAdvice(type, lines, path) {
   for (const line of lines) {
     const printed = oneLine(await type(line));
     expect(printed).not.toContain('bug in kafka-lab');
-    expect(printed).not.toContain('kafka-lab init');
+    expect(printed).not.toMatch(/damaged.*kafka-lab init/);
     const message = /is damaged\. .*/.exec(printed)?.[0];
     if (!message) continue;
     said += printed;

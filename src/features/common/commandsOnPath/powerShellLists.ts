@@ -1,5 +1,3 @@
-import { optionHelp } from '../../../kafka/parsing/toolSyntax';
-import { toolSyntaxes } from '../../../kafka/tools/readToolCall';
 import { isBelowPowerShell } from './userShell';
 
 // npm's shim for PowerShell is a script. PowerShell passes `a,b` to a script as an array, and the shim passes that on
@@ -46,18 +44,13 @@ const listHelp = /\bcommas?\b|<list>/i;
 
 /**
  * Puts back the commas of lists that have passed through npm's shim for PowerShell.
- * @param ownHelp gives the help of an option of kafka-lab, whose definitions no feature may import
+ * @param helpOf what the command's definitions say about an option
  */
 export function withCommasRestored(
-  name: string,
   argv: readonly string[],
-  ownHelp: (argv: readonly string[], option: string) => readonly string[],
+  helpOf: (option: string) => readonly string[],
 ): readonly string[] {
   if (!isBelowPowerShell()) return argv;
-  const helpOf = (option: string) => {
-    const syntax = toolSyntaxes[name]?.();
-    return syntax ? optionHelp(syntax, option) : ownHelp(argv, option);
-  };
   return argv.map((word, index) => {
     const [, option = argv[index - 1] ?? '', value = word] = /^(--[\w-]+)=(.*)$/.exec(word) ?? [];
     if (!option.startsWith('--') || value.includes(',') || !value.includes(' ')) return word;
