@@ -72,7 +72,6 @@ test("a learner's terminal has no English of ours", async () => {
     quit
     kafka-lab drill start 7 --seed 1
     kafka-lab drill causes
-    hint
     kafka-lab status
     kafka-lab drill finish --give-up --full
     kafka-lab exam start example

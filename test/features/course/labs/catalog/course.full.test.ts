@@ -100,12 +100,30 @@ describe('the tracks', () => {
     }
   });
 
-  test("the trainer's evening and its homework are the core path", () => {
-    const text = readFileSync(join(projectFolder, 'docs/guide/trainers.md'), 'utf8');
-    const inClass = text.match(/(?<=^\| \d+–\d+ \| lab )\d+/gm)!;
-    const atHome = /^Labs .* at home/m.exec(text)![0].match(/\d+(?= \()/g)!;
-    expect([...inClass, ...atHome].map(Number).sort((one, other) => one - other)).toEqual(core);
-  });
+  test.each(['trainers.md', 'trainers.ko.md'])(
+    'the evening of %s has slack, and its homework ends the core path',
+    (name) => {
+      const text = readFileSync(join(projectFolder, 'docs/guide', name), 'utf8');
+      const rows = Array.from(text.matchAll(/^\| (\d+)–(\d+) \| (?:(?:lab|실습) (\d+))?.*?\|(.*?)\|/gm), (row) => ({
+        from: Number(row[1]),
+        to: Number(row[2]),
+        lab: labs.find(({ number }) => number === Number(row[3])),
+        command: /`(.*?)`/.exec(row[4])?.[1],
+      }));
+      expect([...rows.map(({ from }) => from), 120]).toEqual([0, ...rows.map(({ to }) => to)]);
+      const inClass = rows.filter(({ lab }) => lab);
+      for (const { from, to, lab } of inClass) expect(to - from, lab.id).toBeGreaterThanOrEqual(lab.minutes * 1.25);
+      expect(new Set(inClass.map(({ command }) => command))).toEqual(
+        new Set(['kafka-topics --describe', 'kafka-lab broker stop', 'kafka-leader-election', 'kafka-configs --alter']),
+      );
+      const atHome = /^(?:The homework|숙제).*\n.*/m
+        .exec(text)[0]
+        .match(/\d+(?= ?\()/g)
+        .map(Number);
+      expect(atHome[0]).toBe(core.at(-1));
+      expect([...inClass.map(({ lab }) => lab.number), ...atHome].sort((one, other) => one - other)).toEqual(core);
+    },
+  );
 
   test("a trainer's lab is listed after the lab that it follows, or at the end", () => {
     write('own/more.md', quiz(choices, 'id: more\nfollows: acks'));
