@@ -33,6 +33,16 @@ const withOtherId = `kafka-server-start -daemon plan:${[
   'log.dirs=/var/kafka/data-3',
 ].join('\n')}`;
 
+const withoutVoters = (id: number) =>
+  `kafka-server-start -daemon plan:${[
+    'process.roles=controller',
+    `node.id=${id}`,
+    'controller.listener.names=CONTROLLER',
+    `listeners=CONTROLLER://localhost:${18_991 + id}`,
+    'controller.quorum.bootstrap.servers=localhost:19092',
+    `log.dirs=/var/kafka/data-${id}`,
+  ].join('\n')}`;
+
 /** They have long catch-ups, failed starts, and the obstacles that the short run would miss. */
 const fixedWalks = [
   fixedWalk('--profile 4.3-kraft', '2:1:3', lateStart('15m')),
@@ -62,6 +72,7 @@ const fixedWalks = [
     '1:2:3',
     `fault cut 1 2, fault slow-follower 3, ${lagging}, controller stop 101 102, fault clear 3`,
   ),
+  fixedWalk('--profile 4.3-kraft', '1:2:3', `controller stop 101 102 103, ${[101, 102].map(withoutVoters).join(', ')}`),
   walkWithoutThirdVoter(),
 ];
 

@@ -43,12 +43,13 @@ export function writesTransaction(cluster: Probe): Promise<boolean> {
   return succeeds(cluster, `kafka-lab produce ${topic} probe --partition ${partition} --transactional-id probe`);
 }
 
+const createsTopic = (cluster: Probe) =>
+  succeeds(cluster, `kafka-topics ${servers} --create --topic probe --replica-assignment 1`);
+
 /** For each effect: its claim, and a client that must fail. */
 const effectTrials: Record<string, [ClaimKind, (cluster: Probe, name: string) => Promise<boolean>]> = {
-  'no-majority': [
-    'a lost majority stops the creation of topics',
-    (cluster) => succeeds(cluster, `kafka-topics ${servers} --create --topic probe --replica-assignment 1`),
-  ],
+  'no-majority': ['a lost majority stops the creation of topics', createsTopic],
+  'no-voter-list': ['a lost majority stops the creation of topics', createsTopic],
   'no-commits': ['a named group cannot commit', commits],
   'no-transactions': ['a transaction cannot start', writesTransaction],
 };

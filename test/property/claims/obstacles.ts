@@ -1,5 +1,9 @@
 import { addressObstacle, linkObstacle } from '../../../src/features/common/obstacles/linkObstacles';
-import { nodeObstacle, zooKeeperObstacle } from '../../../src/features/common/obstacles/nodeObstacles';
+import {
+  nodeObstacle,
+  voterListObstacle,
+  zooKeeperObstacle,
+} from '../../../src/features/common/obstacles/nodeObstacles';
 import type { ObstacleKind } from '../../../src/features/common/obstacles/obstacle';
 import { fetchObstacle } from '../../../src/features/common/obstacles/replicaObstacles';
 import { findPartition } from '../../../src/sim/model/findPartition';
@@ -14,6 +18,7 @@ export function obstacleKindsOf(cluster: Probe): readonly ObstacleKind[] {
     const outside = partition?.replicas.filter((id) => !partition.isr.includes(id)) ?? [];
     const obstacles = [
       zooKeeperObstacle(view),
+      voterListObstacle(view),
       ...view.nodes().map(({ id }) => nodeObstacle(view, id)),
       ...outside.map((id) => nodeObstacle(view, id) ?? fetchObstacle(view, partition!, id)),
       ...[...view.cuts(), ...view.delays()].map((fault) => linkObstacle(view, fault)),

@@ -68,6 +68,7 @@ const tellsHistory: ObstacleTable<boolean> = {
   'missed-decisions': false,
   'zookeeper-down': false,
   'zookeeper-emptied': false,
+  'no-voter-list': false,
   'no-controller': false,
   'no-leader': false,
   cut: false,

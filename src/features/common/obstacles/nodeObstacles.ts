@@ -1,5 +1,6 @@
 import { nodePhrase, offering, type Phrase } from '../../../base/text/phrase';
 import { dirsWithFault } from '../../../sim/cluster/fullDisks';
+import { unelectableVoters } from '../../../sim/cluster/kraft/quorum';
 import { isByCommand } from '../../../sim/model/causes';
 import type { ClusterNode } from '../../../sim/model/cluster';
 import { knowledgeOf } from '../../../sim/model/knowledge';
@@ -98,5 +99,17 @@ export function zooKeeperObstacle(view: ClusterView): Obstacle | undefined {
     sinceMs: withoutZooKeeperSinceMs(view),
     text: zooKeeperProblem(failure),
     removal: { by: 'zookeeper-return' },
+  };
+}
+
+export function voterListObstacle(view: ClusterView): Obstacle | undefined {
+  const nodes = unelectableVoters(view);
+  if (!nodes[0]) return undefined;
+  return {
+    kind: 'no-voter-list',
+    nodes: nodes.map(({ id }) => id),
+    sinceMs: Math.max(...nodes.map(({ processSinceMs }) => processSinceMs)),
+    text: ['the running controllers lack controller.quorum.voters, which a static quorum needs'],
+    removal: { by: 'listing-voters', node: nodes[0] },
   };
 }

@@ -16,6 +16,7 @@ export const obstacleKinds = {
   'missed-decisions': { endsByItself: false },
   'zookeeper-down': { endsByItself: false },
   'zookeeper-emptied': { endsByItself: false },
+  'no-voter-list': { endsByItself: false },
   'no-controller': { endsByItself: false },
   'no-leader': { endsByItself: false },
   cut: { endsByItself: false },
@@ -47,6 +48,8 @@ export type Removal =
   /** Repair the node's disks, and start or resume it. */
   | { readonly by: 'node-return'; readonly node: ClusterNode }
   | { readonly by: 'zookeeper-return' }
+  /** One controller that lists the voters again is enough. */
+  | { readonly by: 'listing-voters'; readonly node: ClusterNode }
   | { readonly by: 'deleting-settings'; readonly partition: Partition; readonly names: readonly string[] };
 
 /** One entry for each kind. A new kind does not compile until each such table handles it. */

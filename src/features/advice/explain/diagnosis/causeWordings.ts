@@ -19,6 +19,7 @@ const wordings: ObstacleTable<Wording> = {
   'missed-decisions': 'as-is',
   'zookeeper-down': 'as-is',
   'zookeeper-emptied': 'as-is',
+  'no-voter-list': 'as-is',
   'no-controller': 'as-is',
   'no-leader': 'as-is',
   cut: 'as-is',

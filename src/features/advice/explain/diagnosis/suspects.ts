@@ -1,7 +1,6 @@
 import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { atOnce } from '../../../../base/waiting';
 import { updateContainer } from '../../../../sim/cluster/containers/storedProject';
-import { unelectableVoters } from '../../../../sim/cluster/kraft/quorum';
 import { missingBytes } from '../../../../sim/log/partialCopy';
 import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
 import { throttledFetchRate } from '../../../../sim/log/replicationThrottle';
@@ -20,7 +19,13 @@ import { clientPlace } from '../../../../storage/sessions/clientPlace';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
 import { addressObstacle, linkObstacle } from '../../../common/obstacles/linkObstacles';
-import { fullDiskOf, nodeProblem, slowFollower, zooKeeperObstacle } from '../../../common/obstacles/nodeObstacles';
+import {
+  fullDiskOf,
+  nodeProblem,
+  slowFollower,
+  voterListObstacle,
+  zooKeeperObstacle,
+} from '../../../common/obstacles/nodeObstacles';
 import type { Obstacle, ObstacleTable } from '../../../common/obstacles/obstacle';
 import { absenceOf, throttleObstacle, throttleRemoval } from '../../../common/obstacles/replicaObstacles';
 import { lostMajority } from '../../../views/status/effects';
@@ -83,7 +88,7 @@ export function suspectsFor(view: StoredCluster, { kind, partition, topic, broke
     ...view.faults().flatMap((fault) => suspectOf(view, faultObstacle(view, parseFault(fault), absent))),
     ...suspectOf(view, zooKeeperObstacle(view)),
     ...voters.flatMap((node) => voterSuspect(view, node)),
-    ...voterListSuspect(view),
+    ...suspectOf(view, voterListObstacle(view)),
     ...absent.flatMap((node) => brokerSuspect(view, node, partition)),
     ...nodes.filter(isBroker).flatMap((node) => addressSuspect(view, node)),
     ...replaced.map((each) => idSuspect(view, each)),
@@ -110,6 +115,7 @@ const suspectKinds: ObstacleTable<Suspect['kind'] | 'none'> = {
   'missed-decisions': 'none',
   'zookeeper-down': 'zookeeper-down',
   'zookeeper-emptied': 'zookeeper-emptied',
+  'no-voter-list': 'no-voter-list',
   'no-controller': 'none',
   'no-leader': 'none',
   cut: 'cut',
@@ -134,7 +140,7 @@ function stepsThatRemove(
   view: StoredCluster,
   { kind, nodes, removal }: Obstacle,
   partition: Partition | undefined,
-): Pick<Suspect, 'commands' | 'removal'> {
+): Pick<Suspect, 'commands' | 'removal' | 'advice'> {
   if (!removal) return {};
   switch (removal.by) {
     case 'ending-fault':
@@ -153,6 +159,14 @@ function stepsThatRemove(
       // `broker start` uses the node's last working settings, so the compose file would fail again.
       const needsEdit = containerOfNode(view, node.id)?.exit?.setting !== undefined;
       return needsEdit ? { removal: commands } : { commands };
+    }
+    case 'listing-voters': {
+      // Only the user has the file with the right addresses, so no command is offered.
+      const apply = (copy: ClusterSession) => copy.change(trialCause, (turn) => restoreVoterList(turn, removal.node));
+      return {
+        advice: ['Put controller.quorum.voters back into their settings, and restart them.'],
+        removal: [{ kind: 'change', apply }],
+      };
     }
     case 'deleting-settings':
       return { commands: [commandStep(alterTopic(view, removal.partition, '--delete-config', removal.names.join()))] };
@@ -183,23 +197,6 @@ function voterSuspect(view: StoredCluster, node: ClusterNode): readonly Suspect[
       ? { ...suspect, text: ['{0}, so the quorum has no majority', suspect.text] }
       : suspect,
   );
-}
-
-/** The trial gives one controller the list again. Only the user has the file with the right addresses. */
-function voterListSuspect(view: StoredCluster): readonly Suspect[] {
-  const nodes = unelectableVoters(view);
-  const [first] = nodes;
-  if (!first) return [];
-  const apply = (copy: ClusterSession) => copy.change(trialCause, (turn) => restoreVoterList(turn, first));
-  return [
-    {
-      kind: 'no-voter-list',
-      nodes: nodes.map(({ id }) => id),
-      text: ['the running controllers lack controller.quorum.voters, which a static quorum needs'],
-      advice: ['Put controller.quorum.voters back into their settings, and restart them.'],
-      removal: [{ kind: 'change', apply }],
-    },
-  ];
 }
 
 function brokerSuspect(view: StoredCluster, node: ClusterNode, partition: Partition | undefined): readonly Suspect[] {

@@ -13,6 +13,7 @@ import {
   nodeObstacle,
   processObstacle,
   slowFollower,
+  voterListObstacle,
   zooKeeperObstacle,
 } from '../../../../common/obstacles/nodeObstacles';
 import { type Obstacle, type ObstacleTable, type Wording, worded } from '../../../../common/obstacles/obstacle';
@@ -39,6 +40,7 @@ const wordings: ObstacleTable<Wording> = {
   'missed-decisions': 'as-is',
   'zookeeper-down': 'as-is',
   'zookeeper-emptied': 'as-is',
+  'no-voter-list': 'as-is',
   'no-controller': 'as-is',
   'no-leader': 'as-is',
   cut: 'as-is',
@@ -93,8 +95,8 @@ export function ofBroker(view: StoredCluster, id: number): Blockers {
 
 /** Why no controller can decide anything. */
 export function ofController(view: StoredCluster): Blockers {
-  const zooKeeper = zooKeeperObstacle(view);
-  if (zooKeeper) return named(view, zooKeeper);
+  const obstacle = zooKeeperObstacle(view) ?? voterListObstacle(view);
+  if (obstacle) return named(view, obstacle);
   if (view.controller.isAvailable(view)) return [];
   if (view.controller.quorum.brokersUseKraft) {
     const running = voters(view).filter(({ process }) => process === 'running');
