@@ -101,7 +101,7 @@ function processAt(path: string): ListedProcess | undefined {
 export function processesFromPs(): readonly ListedProcess[] {
   const columns = ['pid', 'ppid', 'uid', 'etime', 'stat', 'command'].flatMap((name) => ['-o', `${name}=`]);
   // The command lines of Java programs can exceed Node's default limit together.
-  const { stdout, pid } = spawnSync('/bin/ps', ['-Aww', ...columns], { encoding: 'utf8', maxBuffer: Infinity });
+  const { stdout } = spawnSync('/bin/ps', ['-Aww', ...columns], { encoding: 'utf8', maxBuffer: Infinity });
   const rows = (stdout ?? '').matchAll(/^ *(\d+) +(\d+) +(-?\d+) +(\S+) +(\S)\S* *(.*)/gm);
   const found = Array.from(rows, ([, id, parentId, userId, age = '', state = '', line = '']) => ({
     id: Number(id),
@@ -112,5 +112,6 @@ export function processesFromPs(): readonly ListedProcess[] {
     startTime: -Number(age.replace(/\D/g, '')),
     commandLine: () => line,
   }));
-  return found.filter(({ id }) => id !== pid);
+  // Each waiting command runs `ps` again and again, so the others would never find the script still.
+  return found.filter(({ commandLine }) => !/^(?:\/bin\/ps -|[[(]ps[\])])/.test(commandLine()));
 }

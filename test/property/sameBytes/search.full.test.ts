@@ -11,6 +11,7 @@ import { seed } from '../../seed';
 import { helperLine, labScripts } from './scripts';
 
 // KAFKA_LAB_SCRIPTS sets the number of scripts. KAFKA_LAB_RELEASE names the folder of another build to test.
+// KAFKA_LAB_WITHOUT_PROC=1 lets Linux stand in for macOS.
 
 const count = Number(process.env.KAFKA_LAB_SCRIPTS ?? (isLong ? 300 : 2));
 const build = resolve(process.env.KAFKA_LAB_RELEASE ?? projectFolder);
@@ -21,7 +22,10 @@ const shells = {
   'kafka-lab shell': `${kafkaLab} shell lab.sh`,
   'env --clock': `eval "$(${kafkaLab} env --clock)"; . ./lab.sh`,
 };
-const loads = { idle: '', delayed: `-r ${JSON.stringify(join(import.meta.dirname, 'delays.cjs'))}` };
+const preload = (name: string) => `-r ${JSON.stringify(join(import.meta.dirname, name))}`;
+const loads = process.env.KAFKA_LAB_WITHOUT_PROC
+  ? { 'without /proc': preload('withoutProc.cjs') }
+  : { idle: '', delayed: preload('delays.cjs') };
 const note = /kafka-lab: .*(?:Another run may give other results|without waiting for it)/;
 let runsWithNote = 0;
 
