@@ -24,7 +24,7 @@ mkdirSync('dist', { recursive: true });
 await writePassageTypes();
 const [modules, page, clientPaths, shellPaths] = await Promise.all([
   // Compiles the program into the text of one file, from which the loader takes single modules.
-  moduleTable('src/host/loader/loader.ts', 'src/main.ts'),
+  moduleTable('src/host/loader/loader.ts', 'src/entry/main.ts', 'src'),
   buildWithUsedSentences(build, {
     entryPoints: ['src/features/views/picture/page/page.tsx'],
     outfile: 'dist/page.js',

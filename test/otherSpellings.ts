@@ -1,7 +1,7 @@
 import { releases } from '../src/base/profiles/releases';
 import { type ShellToken, shellTokens } from '../src/base/text/typedWords';
 import type { TypedCall } from '../src/base/typedCall';
-import { isOurProgram, readCall } from '../src/features/common/command/readCall';
+import { isOurProgram, readCall } from '../src/features/common/command/arguments/readCall';
 import { type ArgparseParser, argumentsOf } from '../src/kafka/parsing/argparseParser';
 import { toolSyntaxes } from '../src/kafka/tools/readToolCall';
 import './useOwnReader';

@@ -9,7 +9,7 @@ import { projectFolder } from './process/sandbox';
 import { namesIn, pathsBelow } from './projectFiles';
 
 /** The groups of src. A group may import only from groups on earlier lines. */
-const layers = [['base'], ['sim'], ['host'], ['storage', 'kafka'], ['features'], ['cli'], ['site']];
+const layers = [['base'], ['sim'], ['host'], ['storage', 'kafka'], ['features'], ['cli'], ['entry'], ['site']];
 
 /** The groups of src/features. A group may import only from earlier ones. */
 const featureGroups = ['common', 'otherClusters', 'views', 'operations', 'advice', 'course', 'waysIn'];
@@ -305,8 +305,10 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     ...inSim('model', 'cluster/newNodes', 'nodeLogs/templates', 'nodeLogs/texts', 'operations'),
   ],
 
-  // The browser version is an entry point, like main.ts.
-  site: ['base', 'sim', 'host', 'storage', 'kafka', 'features', 'cli', 'commands'],
+  entry: ['base', 'sim', 'host', 'storage', 'kafka', 'features', 'cli'],
+
+  // The browser version is an entry point, like entry/main.
+  site: ['base', 'sim', 'host', 'storage', 'kafka', 'features', 'cli', 'entry/commands'],
 };
 
 /** Code that may check the mode (KRaft or ZooKeeper): profiles define it, and the controllers implement it. */
@@ -314,7 +316,7 @@ const mayCheckMode = ['base/profiles', ...inSim('cluster/controllers', 'cluster/
 
 /** The build starts from these files, so no other file imports them. */
 const entryPoints = [
-  'main',
+  'entry/main',
   'features/waysIn/api/entry',
   'features/views/picture/page/page',
   'host/loader/libraryLoader',
@@ -348,13 +350,13 @@ const testFiles = pathsBelow(join(projectFolder, 'test'))
   .filter((path) => /\.(?:ts|mjs|java)$/.test(path))
   .map((path) => ({ path: `../test/${path}`, text: readFileSync(join(projectFolder, 'test', path), 'utf8') }));
 
-const imports = files
-  .filter(({ folder }) => folder !== '')
-  .flatMap(({ path, text }) => importsOf(path, text).map((target) => ({ path: path.replace(/\.tsx?$/, ''), target })));
+const imports = files.flatMap(({ path, text }) =>
+  importsOf(path, text).map((target) => ({ path: path.replace(/\.tsx?$/, ''), target })),
+);
 
 describe('the folders of src', () => {
-  test('are eight groups, and a group imports only from the groups below it', () => {
-    const groups = namesIn(join(projectFolder, 'src')).filter((name) => !name.endsWith('.ts'));
+  test('are nine groups, and a group imports only from the groups below it', () => {
+    const groups = namesIn(join(projectFolder, 'src'));
     expect(groups.sort()).toEqual(layers.flat().sort());
     const groupOf = (path: string) => path.split('/')[0]!;
     const below = (path: string) =>
@@ -381,7 +383,7 @@ describe('the folders of src', () => {
   });
 
   test('import only what the table allows', () => {
-    expect(files.filter(({ folder }) => folder !== '' && !allowedImports[folder]).map(({ path }) => path)).toEqual([]);
+    expect(files.filter(({ folder }) => !allowedImports[folder]).map(({ path }) => path)).toEqual([]);
     const wrong = imports.filter(
       ({ path, target }) =>
         !['base', folderOf(path)].includes(folderOf(target)) && !isIn(target, allowedImports[folderOf(path)]!),
@@ -463,7 +465,7 @@ describe('the folders of src', () => {
   });
 
   test('only the host for Node, the entry point and the socket features use Node', () => {
-    const mayUseNode = ['main', 'host/node', 'host/loader', 'host/repair', ...socketFiles];
+    const mayUseNode = ['entry/main', 'host/node', 'host/loader', 'host/repair', ...socketFiles];
     const isPortable = ({ path }: SourceFile) => !isIn(path, mayUseNode);
     const nodeModule = /'(?:node:[a-z_/0-9]+|better-sqlite3|inquirer|\.[./\w]*\/(?:node|loader|repair)\/[/\w]+)'/;
     expect(files.filter((file) => isPortable(file) && nodeModule.test(file.text)).map(({ path }) => path)).toEqual([]);
@@ -490,7 +492,7 @@ describe('the folders of src', () => {
   test('only the entry points and host use the process, the wall clock and unseeded random numbers', () => {
     expect(
       offenders(
-        ({ folder, path }) => !['', 'host', 'site'].includes(folder) && path !== 'features/waysIn/api/entry.ts',
+        ({ folder, path }) => !['entry', 'host', 'site'].includes(folder) && path !== 'features/waysIn/api/entry.ts',
         /\bDate\.now\b|\bnew Date\(\)|\bMath\.random\b|\bprocess\.|\bconsole\./,
       ),
     ).toEqual([]);

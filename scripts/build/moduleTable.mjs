@@ -41,9 +41,10 @@ const maxLoaderBytes = 8192;
  * A module requires another one by its index in the table. The loader has the index 0, and the entry has the index 1.
  * `sources` says for each index where the code comes from.
  * @param {string} loader @param {string} entry
+ * @param {string} folder has all sources of the program
  */
-export async function moduleTable(loader, entry) {
-  const files = await readSources(dirname(resolve(entry)));
+export async function moduleTable(loader, entry, folder = dirname(entry)) {
+  const files = await readSources(resolve(folder));
   const linked = linkModules(new Map([...files].map(([path, { code }]) => [path, code])), resolve(entry), outsideTable);
   const modules = await Promise.all([
     loaderCode(loader).then((code) => ({ code, source: { name: loader } })),

@@ -3,7 +3,7 @@ import { topicFilter } from '../base/jvm/topicFilter';
 import { parsePartitionName, type TopicPartition } from '../base/protocol/topicPartition';
 import { languageCodes } from '../base/text/language';
 import type { Phrase } from '../base/text/phrase';
-import type { TopicPattern } from '../features/common/command/topicPattern';
+import type { TopicPattern } from '../features/common/command/arguments/topicPattern';
 import { isNodeId } from '../sim/model/nodeIds';
 import { parseDuration } from '../sim/model/time';
 

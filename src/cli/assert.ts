@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { assertChecks } from '../features/common/checks/assert';
 import type { CliContext } from '../features/common/command/context';
-import type { FormatOption } from '../features/common/command/output';
+import type { FormatOption } from '../features/common/command/printing/output';
 import { formatOption } from './arguments';
 import { example } from './help';
 

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { CliContext } from '../features/common/command/context';
-import type { FormatOption } from '../features/common/command/output';
+import type { FormatOption } from '../features/common/command/printing/output';
 import { advanceClock, chooseClockMode, showClock } from '../features/operations/clock/clock';
 import { type SettleOptions, settleCluster } from '../features/operations/clock/settle';
 import { fetchOnce } from '../features/views/replication';

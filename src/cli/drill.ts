@@ -1,6 +1,6 @@
 import { Argument, type Command } from 'commander';
 import type { CliContext } from '../features/common/command/context';
-import type { FormatOption } from '../features/common/command/output';
+import type { FormatOption } from '../features/common/command/printing/output';
 import { type FinishOptions, finishDrill } from '../features/course/drills/commands/finish';
 import { followChosenLanguage, showHint } from '../features/course/drills/commands/hint';
 import { type ListOptions, listCauses, listDrills } from '../features/course/drills/commands/list';

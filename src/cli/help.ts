@@ -3,8 +3,8 @@ import { displayWidth } from '../base/text/columns';
 import type { Sentence } from '../base/text/korean/sentences';
 import type { Translator } from '../base/text/phrase';
 import type { CliContext } from '../features/common/command/context';
+import { ShownCommands, usesWindowsShell } from '../features/common/command/hints/shownCommands';
 import { userTranslator } from '../features/common/command/language';
-import { ShownCommands, usesWindowsShell } from '../features/common/command/shownCommands';
 
 /** The heading of the commands that a newcomer needs. */
 export const startHeading = 'Start here:';

@@ -3,7 +3,7 @@ import { homeLayouts } from '../base/profiles/homeLayouts';
 import { defaultProfileId, profiles } from '../base/profiles/profiles';
 import { printNoticeForNodes } from '../features/advice/explain/hints/notices';
 import type { CliContext } from '../features/common/command/context';
-import { showsHints } from '../features/common/command/hint';
+import { showsHints } from '../features/common/command/hints/hint';
 import { printClockHint } from '../features/common/commandsOnPath/clockEnv';
 import { type InitOptions, initCluster } from '../features/operations/setup/init';
 import { maxBrokers, maxControllers } from '../sim/cluster/newNodes';

@@ -2,7 +2,7 @@ import { type Command, Option } from 'commander';
 import { profiles } from '../base/profiles/profiles';
 import { type CliContext, CliUsageError } from '../features/common/command/context';
 import { requireInstalledTool } from '../features/common/command/installedTool';
-import type { FormatOption } from '../features/common/command/output';
+import type { FormatOption } from '../features/common/command/printing/output';
 import { drillLinter } from '../features/course/drills/lint/lintDrill';
 import { ReplayGrader } from '../features/course/exams/grading';
 import { examLinter } from '../features/course/exams/lintExam';

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
+import type { TopicPattern } from '../features/common/command/arguments/topicPattern';
 import type { CliContext } from '../features/common/command/context';
-import type { TopicPattern } from '../features/common/command/topicPattern';
 import { type LedgerOptions, printLedger } from '../features/views/ledger/ledger';
 import { formatOption, topicPattern } from './arguments';
 import { example } from './help';

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { CliContext } from '../features/common/command/context';
-import type { FormatOption } from '../features/common/command/output';
+import type { FormatOption } from '../features/common/command/printing/output';
 import { type MetadataLogOptions, printMetadataFiles, printMetadataLog } from '../features/views/metadata';
 import { formatOption, nodeId, wholeNumber } from './arguments';
 import { example } from './help';

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { CliContext } from '../features/common/command/context';
-import type { FormatOption } from '../features/common/command/output';
+import type { FormatOption } from '../features/common/command/printing/output';
 import { printMetrics } from '../features/views/metrics/printMetrics';
 import { formatOption, nodeIds } from './arguments';
 import { example } from './help';

@@ -1,7 +1,7 @@
 import { type Command, Option } from 'commander';
 import { printNoticeForNodes } from '../features/advice/explain/hints/notices';
 import type { CliContext } from '../features/common/command/context';
-import type { FormatOption } from '../features/common/command/output';
+import type { FormatOption } from '../features/common/command/printing/output';
 import { type AfterOption, runLater } from '../features/operations/faults/schedule';
 import { listNodes } from '../features/operations/nodes/listNodes';
 import {

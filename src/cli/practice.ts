@@ -1,7 +1,7 @@
 import { type Command, Option } from 'commander';
 import { profileIds } from '../base/profiles/releases';
 import type { CliContext } from '../features/common/command/context';
-import type { FormatOption } from '../features/common/command/output';
+import type { FormatOption } from '../features/common/command/printing/output';
 import type { StartOptions } from '../features/course/practice/commands/start';
 import { formatOption, wholeNumber } from './arguments';
 import { example } from './help';

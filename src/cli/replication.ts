@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { TopicPartition } from '../base/protocol/topicPartition';
 import type { CliContext } from '../features/common/command/context';
-import type { FormatOption } from '../features/common/command/output';
+import type { FormatOption } from '../features/common/command/printing/output';
 import { chooseCatchUpTime, chooseLoad, setReplicationMode, showReplication } from '../features/views/replication';
 import { maxCatchUpTimeMs } from '../sim/model/catchUp';
 import { parseDuration } from '../sim/model/time';

@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
 import { shellText, windowsText } from '../base/text/shell';
 import type { CliContext } from '../features/common/command/context';
-import { usesWindowsShell } from '../features/common/command/shownCommands';
-import { suggestedServerHere } from '../features/common/command/suggestedServer';
+import { usesWindowsShell } from '../features/common/command/hints/shownCommands';
+import { suggestedServerHere } from '../features/common/command/hints/suggestedServer';
 import { toolNames } from '../kafka/tools/registry';
 import { fittedCall } from './fittedCall';
 

@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
+import type { TopicPattern } from '../features/common/command/arguments/topicPattern';
 import type { CliContext } from '../features/common/command/context';
+import { printOtherFolders } from '../features/common/command/hints/noCluster';
 import { requireInstalledTool } from '../features/common/command/installedTool';
-import { printOtherFolders } from '../features/common/command/noCluster';
-import type { TopicPattern } from '../features/common/command/topicPattern';
 import { portNumber, topicPattern } from './arguments';
 import { example } from './help';
 

@@ -9,7 +9,7 @@ test.each([
   ['src/features/operations/undo.ts', 'test/property/undo.full.test.ts'],
   ['src/sim/model/logConfig.ts', 'test/conformance/replay.test.ts'],
   ['src/kafka/tools/get-offsets/options.ts', 'test/conformance/replay.test.ts'],
-  ['src/features/common/command/olderEffects.ts', 'test/kafka/parsing/optionalArguments.test.ts'],
+  ['src/features/common/command/oldReleases/olderEffects.ts', 'test/kafka/parsing/optionalArguments.test.ts'],
   ['test/conformance/transcript.ts', 'test/kafka/parsing/recordedArguments.test.ts'],
   ['test/kafka/parsing/facts/wrongArguments.jsonl', 'test/kafka/parsing/wrongArguments.test.ts'],
   ['test/process/kill.full.test.ts', 'test/process/kill.full.test.ts'],
@@ -19,17 +19,17 @@ test.each([
   expect(testsFor(path, false)).not.toContain('test/scripts/markAddons.test.ts');
 });
 
-test.each(['src/main.ts', 'src/features/new/run.ts', 'package.json'])('%s gets all of npm test', (path) => {
+test.each(['src/entry/main.ts', 'src/features/new/run.ts', 'package.json'])('%s gets all of npm test', (path) => {
   expect(testsFor(path, false)).toContain('test/scripts/markAddons.test.ts');
   expect(testsFor(path, false).join()).not.toMatch(/\.(?:full|long)\./);
 });
 
 test('a source has a test folder or a row in testsWithoutFolder, unless every command runs it', () => {
   const sources = pathsBelow(join(projectFolder, 'src'))
-    .filter((path) => /^(?:features\/\w+\/(?:\w+\/)?)?\w+\.ts$/.test(path))
+    .filter((path) => /^(?:entry\/|features\/\w+\/(?:\w+\/)?)\w+\.ts$/.test(path))
     .map((path) => `src/${path}`);
   const withAllTests = sources.filter((path) => testsFor(path, false).includes('test/scripts/markAddons.test.ts'));
-  expect(withAllTests.sort()).toEqual(['src/commands.ts', 'src/main.ts']);
+  expect(withAllTests.sort()).toEqual(['src/entry/commands.ts', 'src/entry/main.ts']);
 });
 
 test('--full adds the slow tests', () => {

@@ -55,11 +55,11 @@ export const testsWithoutFolder: Readonly<Record<string, readonly string[]>> = {
     'test/features/waysIn/api/',
   ],
   'src/host/loader/': ['test/scripts/moduleTable', 'test/scripts/start', 'test/process/launcher'],
-  'src/runBeforeInit': ['test/features/advice/explain/hints/hints'],
-  'src/runCli': ['test/cli/', 'test/released/'],
-  'src/runOnCopy': ['test/features/advice/slips/'],
-  'src/runTool.ts': ['test/kafka/', 'test/conformance/', 'test/released/'],
-  'src/runToolWithHint': [
+  'src/entry/runBeforeInit': ['test/features/advice/explain/hints/hints'],
+  'src/entry/runCli': ['test/cli/', 'test/released/'],
+  'src/entry/runOnCopy': ['test/features/advice/slips/'],
+  'src/entry/runTool.ts': ['test/kafka/', 'test/conformance/', 'test/released/'],
+  'src/entry/runToolWithHint': [
     'test/features/advice/explain/hints/',
     'test/features/advice/explain/terminal',
     'test/features/advice/slips/',

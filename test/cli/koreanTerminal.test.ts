@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runCommand } from '../../src/commands';
+import { runCommand } from '../../src/entry/commands';
 import { innerCommandState, runWithState } from '../../src/host/process/commandState';
 import { Progress } from '../../src/host/terminal/progress';
 import { capturingStreams } from '../../src/host/terminal/streams';

@@ -1,5 +1,5 @@
 import { splitShellWords } from '../../src/base/text/typedWords';
-import { runCaptured } from '../../src/commands';
+import { runCaptured } from '../../src/entry/commands';
 import { innerCommandState } from '../../src/host/process/commandState';
 import { useKeptFile } from '../../src/storage/sessions/openSessions';
 import { KeptFile } from '../../src/storage/store/sqliteStore';

@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { shellQuote } from '../../src/base/text/shell';
-import { answerCall } from '../../src/commands';
-import { shellClocks } from '../../src/features/common/command/shellClock';
+import { answerCall } from '../../src/entry/commands';
+import { shellClocks } from '../../src/features/common/command/scripts/shellClock';
 import { currentHost } from '../../src/host/host';
 import { portableShell } from '../../src/host/portableShell';
 import { toolNames } from '../../src/kafka/tools/registry';

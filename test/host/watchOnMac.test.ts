@@ -1,6 +1,6 @@
 import { tmpdir } from 'node:os';
 import { expect, onTestFinished, test } from 'vitest';
-import { sleepUntilChange } from '../../src/features/common/command/sleepUntilChange';
+import { sleepUntilChange } from '../../src/features/common/command/cluster/sleepUntilChange';
 import { WakeUp } from '../../src/host/files/wakeUp';
 
 test.each([

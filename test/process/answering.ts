@@ -2,7 +2,7 @@ import { copyFileSync, createReadStream, mkdirSync, openSync, writeSync } from '
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Worker } from 'node:worker_threads';
-import { answerCall } from '../../src/commands';
+import { answerCall } from '../../src/entry/commands';
 import { stepListeners } from '../../src/features/course/labs/running/verifyLab';
 import { useHost } from '../../src/host/host';
 import { nodeHost } from '../../src/host/node/nodeHost';

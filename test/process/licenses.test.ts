@@ -40,7 +40,9 @@ test('the list has each library that a bundle in dist names as its source', () =
 
 test('a library gives its licence and its notice', () => {
   const path = library({ name: '@a/b' }, { 'LICENSE.md': 'Terms\r\nof use\n', NOTICE: 'Credit' });
-  expect(licensesOf([path, path, 'src/main.ts'])).toEqual(['===== @a/b 1.0.0 (MIT) =====\n\nTerms\nof use\n\nCredit']);
+  expect(licensesOf([path, path, 'src/entry/main.ts'])).toEqual([
+    '===== @a/b 1.0.0 (MIT) =====\n\nTerms\nof use\n\nCredit',
+  ]);
 });
 
 test.each([

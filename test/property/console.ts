@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { toBytes } from '../../src/base/bytes';
-import { cliContext, runCaptured } from '../../src/commands';
+import { cliContext, runCaptured } from '../../src/entry/commands';
 import type { CliContext } from '../../src/features/common/command/context';
 import { readFileFromDisk } from '../../src/host/files/wholeText';
 import type { CommandState } from '../../src/host/interfaces/processes';

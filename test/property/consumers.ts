@@ -3,7 +3,7 @@ import { decodeAssignment } from '../../src/base/protocol/consumerProtocol';
 import { BatchBuilder } from '../../src/base/protocol/records';
 import type { TopicPartition } from '../../src/base/protocol/topicPartition';
 import { atOnce } from '../../src/base/waiting';
-import { commandEnvironment } from '../../src/features/common/command/commandEnvironment';
+import { commandEnvironment } from '../../src/features/common/command/toolRuns/commandEnvironment';
 import { ConsumerClient } from '../../src/kafka/clients/consumer/consumerClient';
 import { orThrow } from '../../src/kafka/tools/thrown';
 import { findGroup } from '../../src/sim/coordinators/groups';

@@ -1,7 +1,7 @@
 import { LimitReached } from '../../src/base/jvm/limit';
 import { english } from '../../src/base/text/phrase';
 import { withoutWait } from '../../src/base/waiting';
-import { reachableCluster } from '../../src/features/common/command/commandEnvironment';
+import { reachableCluster } from '../../src/features/common/command/toolRuns/commandEnvironment';
 import { wholeInputReader } from '../../src/host/terminal/streams';
 import { missingToolMessage, tools } from '../../src/kafka/tools/registry';
 import type { ToolContext } from '../../src/kafka/tools/tool';

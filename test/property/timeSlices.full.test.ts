@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { atOnce } from '../../src/base/waiting';
-import { commandEnvironment } from '../../src/features/common/command/commandEnvironment';
+import { commandEnvironment } from '../../src/features/common/command/toolRuns/commandEnvironment';
 import { ProducerClient } from '../../src/kafka/clients/producer/producerClient';
 import { orThrow } from '../../src/kafka/tools/thrown';
 import type { ClusterSession } from '../../src/storage/sessions/clusterSession';

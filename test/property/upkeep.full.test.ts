@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { afterEach, describe, expect, test } from 'vitest';
 import type { ProfileId } from '../../src/base/profiles/profile';
 import { atOnce } from '../../src/base/waiting';
-import { commandEnvironment } from '../../src/features/common/command/commandEnvironment';
+import { commandEnvironment } from '../../src/features/common/command/toolRuns/commandEnvironment';
 import { ProducerClient } from '../../src/kafka/clients/producer/producerClient';
 import { orThrow } from '../../src/kafka/tools/thrown';
 import { killNode, startNode } from '../../src/sim/cluster/nodes';

@@ -32,7 +32,7 @@ test.each([
 test('with KAFKA_LAB_DEBUG, a package without sources names the line of a bug', () => {
   writeFileSync(join(sandbox.folder, 'bug.cjs'), 'Array.prototype.flatMap = () => { throw new Error("planted"); };');
   const { stderr } = sandbox.shell(`KAFKA_LAB_DEBUG=1 NODE_OPTIONS='-r ./bug.cjs' ./kafka-topics ${server} --describe`);
-  expect(stderr).toMatch(/^ +at (?:async )?runTool \(src\/runTool\.ts:\d+\)$/m);
+  expect(stderr).toMatch(/^ +at (?:async )?runTool \(src\/entry\/runTool\.ts:\d+\)$/m);
   const [, path, line] = /(src\/\S+\.ts):(\d+)/.exec(stderr)!;
   expect(readFileSync(join(projectFolder, path), 'utf8').split('\n')[Number(line) - 1]).toContain('.flatMap(');
 });

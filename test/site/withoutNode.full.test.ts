@@ -4,7 +4,7 @@ import { bundle, isSocketFile, projectFolder } from '../../scripts/site/bundles.
 
 test('the commands need nothing of Node, and use socket files only after requireInstalledTool', async () => {
   // This fails if our code imports one of Node's modules.
-  const { inputs } = (await bundle({ entryPoints: ['src/commands.ts'], minify: false })).metafile;
+  const { inputs } = (await bundle({ entryPoints: ['src/entry/commands.ts'], minify: false })).metafile;
   expect(Object.keys(inputs)).toContain('src/kafka/tools/topics/run.ts');
   // In the site, a socket file exports nothing. test/host/browser/scheduler.full.test.ts runs the refusals.
   const importers = Object.keys(inputs).filter((file) =>

@@ -12,7 +12,7 @@ import {
 } from '../../sim/operations/migration';
 import { type CliContext, causeOf } from '../common/command/context';
 import { localized, userTranslator } from '../common/command/language';
-import type { FormatOption } from '../common/command/output';
+import type { FormatOption } from '../common/command/printing/output';
 
 const phaseDescriptions: Readonly<Record<MigrationPhase, Phrase>> = {
   'not-started': ['ZooKeeper has the metadata, and a broker is the controller'],

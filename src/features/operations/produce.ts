@@ -15,12 +15,12 @@ import type { StoredCluster } from '../../sim/model/storedCluster';
 import { clientPlace } from '../../storage/sessions/clientPlace';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
 import { isReplayed } from '../../storage/sessions/openSessions';
-import { commandEnvironment } from '../common/command/commandEnvironment';
 import { type CliContext, CliExit, CliRefusal, causeOf } from '../common/command/context';
-import { ignoreFailedSearch, printHintLine, showsHints } from '../common/command/hint';
+import { ignoreFailedSearch, printHintLine, showsHints } from '../common/command/hints/hint';
 import { localized, userTranslator } from '../common/command/language';
-import { printWrapped } from '../common/command/output';
-import { RequestTrace } from '../common/command/requestTrace';
+import { printWrapped } from '../common/command/printing/output';
+import { commandEnvironment } from '../common/command/toolRuns/commandEnvironment';
+import { RequestTrace } from '../common/command/toolRuns/requestTrace';
 
 export interface ProduceOptions {
   readonly acks?: string;

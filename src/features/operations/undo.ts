@@ -2,7 +2,7 @@ import { countPhrase, type Phrase } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
 import type { UndoRedoResult } from '../../sim/model/store';
 import { type CliContext, CliRefusal } from '../common/command/context';
-import { printWrapped } from '../common/command/output';
+import { printWrapped } from '../common/command/printing/output';
 
 /** `kafka-lab undo` */
 export function undoCommands(context: CliContext, count: number): void {

@@ -2,12 +2,12 @@ import { printEnvelope } from '../../base/text/envelope';
 import { english, type Translator } from '../../base/text/phrase';
 import type { EventGroup } from '../../sim/model/event';
 import type { StoredCluster } from '../../sim/model/storedCluster';
-import { terminalCanvas } from '../common/command/canvas';
+import { requireTopic, type TopicPattern } from '../common/command/arguments/topicPattern';
 import type { CliContext } from '../common/command/context';
-import { keepsOldText } from '../common/command/oldText';
-import type { FormatOption } from '../common/command/output';
-import { printCode } from '../common/command/output';
-import { requireTopic, type TopicPattern } from '../common/command/topicPattern';
+import { keepsOldText } from '../common/command/oldReleases/oldText';
+import { terminalCanvas } from '../common/command/printing/canvas';
+import type { FormatOption } from '../common/command/printing/output';
+import { printCode } from '../common/command/printing/output';
 import { type EventOverview, eventLine, eventLines, eventOverview, isProblem } from './status/events';
 import { withTimerPlan } from './status/scheduled';
 

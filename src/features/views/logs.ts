@@ -19,11 +19,11 @@ import { type LogLevel, logLevels, readLogTexts } from '../../sim/nodeLogs/texts
 import { chosenNodes } from '../../sim/operations/operation';
 import { makeFolder } from '../../storage/files/createCluster';
 import { piecesOfFile } from '../../storage/files/userFile';
+import { writeUserFile } from '../common/command/arguments/outputFile';
+import { sleepUntilChange } from '../common/command/cluster/sleepUntilChange';
 import { type CliContext, CliRefusal } from '../common/command/context';
 import { localized } from '../common/command/language';
-import type { FormatOption } from '../common/command/output';
-import { writeUserFile } from '../common/command/outputFile';
-import { sleepUntilChange } from '../common/command/sleepUntilChange';
+import type { FormatOption } from '../common/command/printing/output';
 
 export interface LogOptions extends FormatOption {
   readonly file?: LogFile;

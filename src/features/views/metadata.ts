@@ -6,8 +6,8 @@ import { kraftHasTakenOver } from '../../sim/cluster/zookeeper/migrationState';
 import type { ClusterView } from '../../sim/model/turn';
 import { unknownNode } from '../../sim/operations/operation';
 import { type CliContext, CliRefusal } from '../common/command/context';
-import type { FormatOption } from '../common/command/output';
-import { printCode } from '../common/command/output';
+import type { FormatOption } from '../common/command/printing/output';
+import { printCode } from '../common/command/printing/output';
 
 export interface MetadataLogOptions extends FormatOption {
   from?: number;

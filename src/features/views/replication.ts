@@ -14,9 +14,9 @@ import { isReplicationStepwise, setStepwiseReplication } from '../../sim/operati
 import { beginLoad, endLoad } from '../../sim/operations/load';
 import { existingPartition } from '../../sim/operations/operation';
 import { epochRanges } from '../../sim/rules/lineage';
-import { type Canvas, terminalCanvas } from '../common/command/canvas';
 import { type CliContext, CliRefusal, causeOf } from '../common/command/context';
-import { type FormatOption, printWrapped } from '../common/command/output';
+import { type Canvas, terminalCanvas } from '../common/command/printing/canvas';
+import { type FormatOption, printWrapped } from '../common/command/printing/output';
 
 /** The drawing of a log shows only its last records, at most this many. */
 const maxDrawnRecords = 60;

@@ -5,9 +5,9 @@ import { countPhrase } from '../../base/text/phrase';
 import { damagedFileError } from '../../host/files/fileErrors';
 import { clusterViolations, EpochChecker, invariants, type Violation } from '../../sim/cluster/invariants';
 import type { StoredCluster } from '../../sim/model/storedCluster';
-import { type Canvas, terminalCanvas } from '../common/command/canvas';
 import { type CliContext, CliRefusal } from '../common/command/context';
-import type { FormatOption } from '../common/command/output';
+import { type Canvas, terminalCanvas } from '../common/command/printing/canvas';
+import type { FormatOption } from '../common/command/printing/output';
 
 const maxListedPerRule = 3;
 

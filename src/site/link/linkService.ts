@@ -1,7 +1,7 @@
 import type { Result } from '../../base/result';
 import type { Message, Phrase } from '../../base/text/phrase';
 import { currentActivity } from '../../features/common/activity/current';
-import { requireOpenViews } from '../../features/common/command/clusterPath';
+import { requireOpenViews } from '../../features/common/command/arguments/clusterPath';
 import { drillLinks } from '../../features/course/drillLinks';
 import { NoLinkPossible } from '../../features/course/share/clusterLink';
 import type { Link } from '../../features/course/share/link';

@@ -1,5 +1,5 @@
 import { proxy, type Remote } from 'comlink';
-import { runCaptured } from '../../commands';
+import { runCaptured } from '../../entry/commands';
 import { browserAlgorithms } from '../../host/browser/browserAlgorithms';
 import { browserHost, homeFolder } from '../../host/browser/browserHost';
 import { addPackageFiles, loadPackedZstd } from '../../host/browser/packedFiles';

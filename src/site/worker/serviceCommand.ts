@@ -1,6 +1,6 @@
 import { err, ok, type Result } from '../../base/result';
 import { type Phrase, PhraseError, verbatim } from '../../base/text/phrase';
-import { cliContext, runCaptured } from '../../commands';
+import { cliContext, runCaptured } from '../../entry/commands';
 import type { CliContext } from '../../features/common/command/context';
 import { homePlace } from '../../host/browser/browserHost';
 import { runProcess } from '../../host/browser/scheduler';

@@ -1,5 +1,5 @@
 import { onTestFinished } from 'vitest';
-import { runCommand } from '../../../src/commands';
+import { runCommand } from '../../../src/entry/commands';
 import { browserAlgorithms } from '../../../src/host/browser/browserAlgorithms';
 import { browserHost, homeFolder } from '../../../src/host/browser/browserHost';
 import { runProcess } from '../../../src/host/browser/scheduler';

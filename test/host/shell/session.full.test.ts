@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { join, win32 } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { toText } from '../../../src/base/bytes';
-import { answerCall } from '../../../src/commands';
+import { answerCall } from '../../../src/entry/commands';
 import { currentHost, useHost } from '../../../src/host/host';
 import { ShellEndedError, type StubCall } from '../../../src/host/interfaces/shell';
 import { portableShell } from '../../../src/host/portableShell';

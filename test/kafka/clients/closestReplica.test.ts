@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { BatchBuilder } from '../../../src/base/protocol/records';
 import { atOnce } from '../../../src/base/waiting';
-import { commandEnvironment } from '../../../src/features/common/command/commandEnvironment';
+import { commandEnvironment } from '../../../src/features/common/command/toolRuns/commandEnvironment';
 import { ConsumerClient } from '../../../src/kafka/clients/consumer/consumerClient';
 import { orThrow } from '../../../src/kafka/tools/thrown';
 import { killNode } from '../../../src/sim/cluster/nodes';

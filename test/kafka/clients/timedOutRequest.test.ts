@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { atOnce } from '../../../src/base/waiting';
-import { commandEnvironment } from '../../../src/features/common/command/commandEnvironment';
+import { commandEnvironment } from '../../../src/features/common/command/toolRuns/commandEnvironment';
 import { ProducerClient } from '../../../src/kafka/clients/producer/producerClient';
 import { orThrow } from '../../../src/kafka/tools/thrown';
 import { pauseNode } from '../../../src/sim/cluster/nodes';

@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import type { ProfileId } from '../../../src/base/profiles/profile';
 import { atOnce } from '../../../src/base/waiting';
-import { commandEnvironment } from '../../../src/features/common/command/commandEnvironment';
+import { commandEnvironment } from '../../../src/features/common/command/toolRuns/commandEnvironment';
 import { ConsumerClient } from '../../../src/kafka/clients/consumer/consumerClient';
 import { ConsumerFailure } from '../../../src/kafka/clients/consumer/consumerFailure';
 import { orThrow } from '../../../src/kafka/tools/thrown';

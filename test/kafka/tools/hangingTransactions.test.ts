@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { ErrorCode } from '../../../src/base/protocol/errors';
 import type { ProducerIdentity } from '../../../src/base/protocol/fields';
 import { atOnce, withoutWait } from '../../../src/base/waiting';
-import { commandEnvironment } from '../../../src/features/common/command/commandEnvironment';
+import { commandEnvironment } from '../../../src/features/common/command/toolRuns/commandEnvironment';
 import { AdminClient } from '../../../src/kafka/clients/adminClient';
 import { orThrow } from '../../../src/kafka/tools/thrown';
 import { hangingTransactions } from '../../../src/kafka/tools/transactions/hanging';

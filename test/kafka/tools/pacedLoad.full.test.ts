@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { runCaptured } from '../../../src/commands';
+import { runCaptured } from '../../../src/entry/commands';
 import { innerCommandState } from '../../../src/host/process/commandState';
 import { loadLimits } from '../../../src/kafka/tools/pacedLoad';
 

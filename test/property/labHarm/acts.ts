@@ -1,4 +1,4 @@
-import { suggestedServer } from '../../../src/features/common/command/suggestedServer';
+import { suggestedServer } from '../../../src/features/common/command/hints/suggestedServer';
 import { minInsyncReplicas, uncleanElectionEnabled } from '../../../src/sim/model/effectiveConfig';
 import { LogConfig } from '../../../src/sim/model/logConfig';
 

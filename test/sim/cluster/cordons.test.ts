@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { atOnce } from '../../../src/base/waiting';
-import { commandEnvironment } from '../../../src/features/common/command/commandEnvironment';
+import { commandEnvironment } from '../../../src/features/common/command/toolRuns/commandEnvironment';
 import { alterReplicaLogDirs } from '../../../src/kafka/clients/admin/logDirs';
 import { AdminClient } from '../../../src/kafka/clients/adminClient';
 import { Console } from '../../property/console';

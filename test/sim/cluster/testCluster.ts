@@ -5,7 +5,7 @@ import type { ProfileId } from '../../../src/base/profiles/profile';
 import { profiles } from '../../../src/base/profiles/profiles';
 import type { ApiName, Request, Response } from '../../../src/base/protocol/messages';
 import { atOnce } from '../../../src/base/waiting';
-import { commandEnvironment } from '../../../src/features/common/command/commandEnvironment';
+import { commandEnvironment } from '../../../src/features/common/command/toolRuns/commandEnvironment';
 import { createTopic } from '../../../src/kafka/clients/admin/topics';
 import { AdminClient } from '../../../src/kafka/clients/adminClient';
 import { orThrow } from '../../../src/kafka/tools/thrown';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { answerCall } from '../../../src/commands';
+import { answerCall } from '../../../src/entry/commands';
 import { runInEngine } from '../browser';
 
 async function runWithNode(folder: string, line: string) {

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { runCaptured } from '../../../src/commands';
+import { runCaptured } from '../../../src/entry/commands';
 import { journalSuffixes } from '../../../src/host/files/ownership';
 import { currentHost, useHost } from '../../../src/host/host';
 import type { Connection, Databases } from '../../../src/host/interfaces/databases';

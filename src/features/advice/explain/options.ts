@@ -1,4 +1,4 @@
-import type { FormatOption } from '../../common/command/output';
+import type { FormatOption } from '../../common/command/printing/output';
 
 export interface ExplainOptions extends FormatOption {
   /** The language of the explanation, such as "ko". */

@@ -8,9 +8,9 @@ import { timeText } from '../../../base/text/timeText';
 import type { ClusterEvent } from '../../../sim/model/event';
 import { causePhrase } from '../../../sim/story/causeText';
 import type { CliContext } from '../../common/command/context';
+import { ShownCommands } from '../../common/command/hints/shownCommands';
 import { userLanguage } from '../../common/command/language';
-import { scrollsAway } from '../../common/command/scrolling';
-import { ShownCommands } from '../../common/command/shownCommands';
+import { scrollsAway } from '../../common/command/printing/scrolling';
 
 /** The maximum width of a line, because wider text is hard to read. */
 const maxColumns = 100;

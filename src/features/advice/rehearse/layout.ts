@@ -1,7 +1,7 @@
 import { wrapWords } from '../../../base/text/columns';
 import type { Phrase } from '../../../base/text/phrase';
 import { tableLines } from '../../../base/text/table';
-import type { Canvas } from '../../common/command/canvas';
+import type { Canvas } from '../../common/command/printing/canvas';
 
 /** The maximum number of rows in a table without `--all`. */
 const maxRows = 60;

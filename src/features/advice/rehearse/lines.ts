@@ -2,7 +2,7 @@ import { durationPhrase, secondsPhrase } from '../../../base/text/durations';
 import type { Sentence } from '../../../base/text/korean/sentences';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { brokersPhrase } from '../../../sim/story/basicEvents';
-import type { Canvas } from '../../common/command/canvas';
+import type { Canvas } from '../../common/command/printing/canvas';
 import { limitedTable, sentenceLines } from './layout';
 import type { Outage } from './outages';
 import { countsOf } from './ranking';

@@ -3,7 +3,7 @@ import { partitionText } from '../../../base/protocol/topicPartition';
 import { durationPhrase } from '../../../base/text/durations';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { noLeader } from '../../../sim/model/cluster';
-import type { Canvas } from '../../common/command/canvas';
+import type { Canvas } from '../../common/command/printing/canvas';
 import { limitedTable, sentenceLines } from './layout';
 import type { Move, Reassignment } from './reassign';
 import { paintIfSafe } from './verdict';

@@ -7,7 +7,7 @@ import type { CommandCause } from '../../../sim/model/causes';
 import { noLeader, type Partition, type Topic } from '../../../sim/model/cluster';
 import type { Turn } from '../../../sim/model/turn';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
-import { smallestBatch } from '../../common/command/smallestBatch';
+import { smallestBatch } from '../../common/command/cluster/smallestBatch';
 
 /** What decides whether a partition accepts a write. */
 export interface WriteTarget {

@@ -4,7 +4,7 @@ import { type FactKind, type Knowledge, knowledgeOf } from '../../../sim/model/k
 import { isBroker } from '../../../sim/model/liveness';
 import type { ClusterView } from '../../../sim/model/turn';
 import { commandsThatPrint, earlierReleaseText, unreadFactText } from '../../../sim/story/knowledgeText';
-import type { Canvas } from '../../common/command/canvas';
+import type { Canvas } from '../../common/command/printing/canvas';
 import { wrapText } from './layout';
 
 /** Something that a verdict depends on, and that the copy of a real cluster does not know. */

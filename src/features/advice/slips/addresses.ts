@@ -1,6 +1,6 @@
 import type { Phrase } from '../../../base/text/phrase';
 import { zooKeeperPort } from '../../../sim/model/ports';
-import { suggestedServer } from '../../common/command/suggestedServer';
+import { suggestedServer } from '../../common/command/hints/suggestedServer';
 import { usesZooKeeper } from '../explain/hints/hintFacts';
 import type { Call } from './call';
 import { certain } from './correction';

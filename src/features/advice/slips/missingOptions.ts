@@ -1,5 +1,5 @@
 import { joinPhrases, type Phrase } from '../../../base/text/phrase';
-import { suggestedServer } from '../../common/command/suggestedServer';
+import { suggestedServer } from '../../common/command/hints/suggestedServer';
 import { type Call, type KnownOption, optionNameIn, type Words } from './call';
 import { certain, guessed } from './correction';
 import type { Situation, Slip } from './slip';

@@ -2,7 +2,7 @@ import type { Phrase } from '../../../base/text/phrase';
 import { readConsumerSettings } from '../../../kafka/clients/consumer/consumerSettings';
 import { readProducerSettings } from '../../../kafka/clients/producer/producerSettings';
 import type { ClusterView } from '../../../sim/model/turn';
-import { shortError } from '../../common/command/toolWatcher';
+import { shortError } from '../../common/command/toolRuns/toolWatcher';
 import type { Call, Words } from './call';
 import type { Certainty } from './correction';
 import { lastingEffectOf } from './lastingEffects';

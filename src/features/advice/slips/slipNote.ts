@@ -1,8 +1,8 @@
 import { english, type Phrase } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
-import { ShownCommands } from '../../common/command/shownCommands';
-import { shortError, type ToolRun } from '../../common/command/toolWatcher';
+import { ShownCommands } from '../../common/command/hints/shownCommands';
+import { shortError, type ToolRun } from '../../common/command/toolRuns/toolWatcher';
 import { inOneText } from '../explain/hints/reasons/reason';
 import { Call, type Words } from './call';
 import { DoneChanges } from './doneChanges';

@@ -3,7 +3,7 @@ import { profiles } from '../../../base/profiles/profiles';
 import { areOpposites, nearestWord } from '../../../base/text/nearestWord';
 import type { Phrase } from '../../../base/text/phrase';
 import { tools } from '../../../kafka/tools/registry';
-import { suggestedServer } from '../../common/command/suggestedServer';
+import { suggestedServer } from '../../common/command/hints/suggestedServer';
 import { nearestProfiles, usesZooKeeper } from '../explain/hints/hintFacts';
 import { isForZooKeeper } from './addresses';
 import { type Call, optionNameIn, type Words } from './call';

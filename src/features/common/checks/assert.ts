@@ -2,11 +2,11 @@ import { printEnvelope } from '../../../base/text/envelope';
 import { checkTranslatorFor } from '../../../base/text/language';
 import { loadPaint } from '../../../base/text/paint';
 import { type CliContext, CliRefusal, CliUsageError } from '../command/context';
+import { warnOfLoss } from '../command/hints/lossWarning';
+import { forLearner } from '../command/hints/promptWords';
 import { userLanguage, userTranslator } from '../command/language';
-import { warnOfLoss } from '../command/lossWarning';
-import { keepsOldText } from '../command/oldText';
-import type { FormatOption } from '../command/output';
-import { forLearner } from '../command/promptWords';
+import { keepsOldText } from '../command/oldReleases/oldText';
+import type { FormatOption } from '../command/printing/output';
 import { type Check, checkResultJson, checkResultText, evaluateCheck, parseCheck } from './check';
 
 /** @throws CliUsageError */

@@ -8,7 +8,7 @@ import { hasActiveLeader } from '../../../sim/log/replication';
 import { hasOldChecks } from '../../../sim/model/ledger';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { offsetsTopic } from '../../../sim/model/topicNames';
-import { partitionLags } from '../command/partitionLags';
+import { partitionLags } from '../command/cluster/partitionLags';
 import { existenceStates, type SubjectKind } from './aspect';
 import { NotFoundError } from './notFoundError';
 import { requireKnownLog } from './partitionAspects';

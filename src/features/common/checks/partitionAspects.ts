@@ -7,7 +7,7 @@ import { hasOldChecks } from '../../../sim/model/ledger';
 import { aliveBrokerIds } from '../../../sim/model/liveness';
 import { emptyLog, type ReplicaLog } from '../../../sim/model/log';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
-import { knownLog } from '../command/knownLog';
+import { knownLog } from '../command/cluster/knownLog';
 import { nodeProblem } from '../obstacles/nodeObstacles';
 import type { Aspect, SubjectKind } from './aspect';
 import { NotFoundError } from './notFoundError';

@@ -5,7 +5,7 @@ import { currentCommand } from '../../../host/process/commandState';
 import type { Streams } from '../../../host/terminal/streams';
 import { activityIn, currentActivity } from '../activity/current';
 import type { CliContext } from './context';
-import { keepsOldText } from './oldText';
+import { keepsOldText } from './oldReleases/oldText';
 
 /**
  * The text of a phrase in the user's language. A phrase that is a plain string is the same in all languages. To

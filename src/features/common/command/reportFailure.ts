@@ -7,10 +7,10 @@ import { BrokenPipeError } from '../../../host/terminal/output';
 import { InputInterrupted, type Streams } from '../../../host/terminal/streams';
 import { failureText } from '../../../storage/sessions/failureText';
 import { openSessions } from '../../../storage/sessions/openSessions';
-import { repairInLesson, withLabAdvice } from './labAdvice';
+import { repairInLesson, withLabAdvice } from './hints/labAdvice';
+import { withWayBack } from './hints/noCluster';
 import { terminalTranslator } from './language';
-import { withWayBack } from './noCluster';
-import { printOwnMessage } from './ownText';
+import { printOwnMessage } from './printing/ownText';
 
 /** Prints the error that ended a command, and returns the exit code. */
 export function reportFailure(error: unknown, streams: Streams, translate: Translator): number {

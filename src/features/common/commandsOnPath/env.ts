@@ -5,7 +5,7 @@ import { absolutePath, currentCommand } from '../../../host/process/commandState
 import { type CliContext, CliRefusal } from '../command/context';
 import { requireInstalledTool } from '../command/installedTool';
 import { localized } from '../command/language';
-import { printCode } from '../command/output';
+import { printCode } from '../command/printing/output';
 import { writeBinScripts } from './binScripts';
 import { fillFirstFolder, folderCandidates, launcherOf, linkFolder } from './links';
 import { realToolInFront } from './realTools';

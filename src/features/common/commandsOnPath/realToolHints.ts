@@ -7,7 +7,7 @@ import { currentCommand } from '../../../host/process/commandState';
 import type { Streams } from '../../../host/terminal/streams';
 import { pathExists } from '../../../storage/store/clusterFile';
 import { type CliContext, CliRefusal } from '../command/context';
-import { printHintLine, showsHints } from '../command/hint';
+import { printHintLine, showsHints } from '../command/hints/hint';
 import { localized } from '../command/language';
 import { pathCommand, putFirstInSh } from './env';
 import { linkFolder } from './links';

@@ -4,7 +4,7 @@ import type { HistoryEntry } from '../../../sim/model/history';
 import { PastConfigs } from '../../../sim/model/pastConfigs';
 import type { ConfigRecord } from '../../../sim/model/records';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
-import { suggestedServer } from '../command/suggestedServer';
+import { suggestedServer } from '../command/hints/suggestedServer';
 import type { Harm } from './harm';
 import { type Protection, protectionOn, protections, weakens } from './protections';
 

@@ -4,7 +4,7 @@ import { activeLab } from '../../../storage/locations/clusterPaths';
 import { isDrillRunning } from '../../../storage/locations/drillFolder';
 import { isPractising } from '../../../storage/locations/practiceFolder';
 import type { CliContext } from '../../common/command/context';
-import { ignoreFailedSearch } from '../../common/command/hint';
+import { ignoreFailedSearch } from '../../common/command/hints/hint';
 import { localized } from '../../common/command/language';
 import { LabAttempt } from '../labs/attempt/labAttempt';
 import { placeOnCorePath } from '../labs/catalog/corePath';

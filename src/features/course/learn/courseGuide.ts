@@ -5,7 +5,7 @@ import { activityIn, currentActivity } from '../../common/activity/current';
 import type { PromptGuide } from '../../common/activity/promptGuide';
 import type { CliContext } from '../../common/command/context';
 import { userLanguage, userTranslator } from '../../common/command/language';
-import { printWrapped } from '../../common/command/output';
+import { printWrapped } from '../../common/command/printing/output';
 import { courseLabs } from '../labs/catalog/course';
 import { skipExercises } from '../practice/round/skippedOffers';
 import {

@@ -10,10 +10,10 @@ import { baseHome, clusterHome, homeInUse } from '../../../storage/locations/clu
 import { shortWords } from '../../common/activity/activity';
 import type { OpenPrompt } from '../../common/activity/promptGuide';
 import { type CliContext, CliExit, CliRefusal } from '../../common/command/context';
-import { phraseInLesson } from '../../common/command/labAdvice';
+import { phraseInLesson } from '../../common/command/hints/labAdvice';
+import { canOfferShell, coursePrompt } from '../../common/command/hints/shellOffer';
 import { localized, userLanguage, userTranslator } from '../../common/command/language';
-import { type FormatOption, printWrapped } from '../../common/command/output';
-import { canOfferShell, coursePrompt } from '../../common/command/shellOffer';
+import { type FormatOption, printWrapped } from '../../common/command/printing/output';
 import { pathCommand } from '../../common/commandsOnPath/env';
 import { areOwnCommandsOnPath } from '../../common/commandsOnPath/realTools';
 import { warnOfDamagedLabs } from '../labs/attempt/damagedFiles';

@@ -3,7 +3,7 @@ import { loadPaint } from '../../../base/text/paint';
 import { currentHost } from '../../../host/host';
 import type { CliContext } from '../../common/command/context';
 import { userTranslator } from '../../common/command/language';
-import { keepsOldText } from '../../common/command/oldText';
+import { keepsOldText } from '../../common/command/oldReleases/oldText';
 import { heightOf, showPages } from '../labs/commands/pages';
 import { markdownBlocksOf } from '../labs/format/markdown';
 import { withoutLinks } from './realClusterPage';

@@ -6,9 +6,9 @@ import { currentCommand } from '../../../host/process/commandState';
 import { baseHome } from '../../../storage/locations/clusterPaths';
 import { currentActivity } from '../../common/activity/current';
 import type { CliContext } from '../../common/command/context';
-import { printHintLine, showsHints } from '../../common/command/hint';
+import { printHintLine, showsHints } from '../../common/command/hints/hint';
+import { canOfferShell, isAtCoursePrompt } from '../../common/command/hints/shellOffer';
 import { localized } from '../../common/command/language';
-import { canOfferShell, isAtCoursePrompt } from '../../common/command/shellOffer';
 import { homesWithWork, learnerHome, workTimeIn } from './learnerHome';
 
 /** Names the folder of the person's course, if commands here use another one. */

@@ -6,10 +6,10 @@ import {
   openedLinkNames,
   setActiveLink,
 } from '../../../storage/locations/clusterPaths';
-import { confirm } from '../../common/command/ask';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { localized, userLanguage, userTranslator } from '../../common/command/language';
-import { printWrapped } from '../../common/command/output';
+import { confirm } from '../../common/command/printing/ask';
+import { printWrapped } from '../../common/command/printing/output';
 import type { DrillLinks, Link } from './link';
 import { readLink } from './linkText';
 import { openLink } from './openLink';

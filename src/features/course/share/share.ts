@@ -6,7 +6,7 @@ import { activeLab } from '../../../storage/locations/clusterPaths';
 import { drillLabId } from '../../../storage/locations/drillFolder';
 import { type CliContext, CliUsageError } from '../../common/command/context';
 import { localized } from '../../common/command/language';
-import { keepsOldText } from '../../common/command/oldText';
+import { keepsOldText } from '../../common/command/oldReleases/oldText';
 import { type MadeLink, makeClusterLink } from './clusterLink';
 import { labLink } from './labLinks';
 import type { DrillLink, DrillLinks, LabLink } from './link';

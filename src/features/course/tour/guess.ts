@@ -1,7 +1,7 @@
 import type { Translator } from '../../../base/text/phrase';
 import { currentHost } from '../../../host/host';
-import { menuKeys, runPrompt } from '../../common/command/ask';
 import { type CliContext, CliRefusal } from '../../common/command/context';
+import { menuKeys, runPrompt } from '../../common/command/printing/ask';
 
 /** A question before a result of the tour. */
 export interface Guess {

@@ -7,7 +7,7 @@ import type { Partition, Topic } from '../../../sim/model/cluster';
 import type { RecordWithFate } from '../../../sim/model/ledger';
 import type { ReplicaLog } from '../../../sim/model/log';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
-import type { Canvas } from '../../common/command/canvas';
+import type { Canvas } from '../../common/command/printing/canvas';
 
 /** No row has room for more records, so the others are not read. */
 const maxRecords = 16;

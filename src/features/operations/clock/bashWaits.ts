@@ -8,8 +8,8 @@ import { sleepMs } from '../../../host/shell/commands/options';
 import { parseTimeout } from '../../../host/shell/commands/timeoutCall';
 import type { Streams } from '../../../host/terminal/streams';
 import { currentPaths } from '../../../storage/locations/clusterPaths';
-import { bashScriptAround, bashTimeoutAround } from '../../common/command/bashScript';
-import { clockOfProgram, shellClocks } from '../../common/command/shellClock';
+import { bashScriptAround, bashTimeoutAround } from '../../common/command/scripts/bashScript';
+import { clockOfProgram, shellClocks } from '../../common/command/scripts/shellClock';
 
 /** A call of our `sleep` or `timeout` program in a real bash. */
 interface WaitCall {

@@ -6,9 +6,9 @@ import type { ClockMode } from '../../../storage/sessions/clock';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { passTime } from '../../../storage/sessions/passTime';
 import type { CliContext } from '../../common/command/context';
-import { printHintLine } from '../../common/command/hint';
+import { printHintLine } from '../../common/command/hints/hint';
 import { localized } from '../../common/command/language';
-import type { FormatOption } from '../../common/command/output';
+import type { FormatOption } from '../../common/command/printing/output';
 import { clockDistanceHint } from './clockDistance';
 
 /** While a producer has unfinished records, a manual clock moves in steps of this time, ms. */

@@ -1,6 +1,6 @@
 import { realProgramCodes } from '../../../host/process/scriptClock';
 import type { Streams } from '../../../host/terminal/streams';
-import { clockOfProgram } from '../../common/command/shellClock';
+import { clockOfProgram } from '../../common/command/scripts/shellClock';
 import { runSleep, runTimeout } from './bashWaits';
 import { runDate } from './scriptDate';
 

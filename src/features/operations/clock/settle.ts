@@ -6,9 +6,9 @@ import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { waitForClients } from '../../../storage/sessions/passTime';
 import { assertChecks, parseChecks } from '../../common/checks/assert';
 import { evaluateCheck } from '../../common/checks/check';
-import { terminalCanvas } from '../../common/command/canvas';
 import { type CliContext, CliUsageError } from '../../common/command/context';
-import { showsHints } from '../../common/command/hint';
+import { showsHints } from '../../common/command/hints/hint';
+import { terminalCanvas } from '../../common/command/printing/canvas';
 import { eventLines, eventOverview } from '../../views/status/events';
 
 export interface SettleOptions {

@@ -2,7 +2,7 @@ import { stringify } from 'yaml';
 import { atLine, findingText, isRefusal } from '../../../sim/model/composeFile';
 import { CliRefusal } from '../../common/command/context';
 import { localized } from '../../common/command/language';
-import { printCode } from '../../common/command/output';
+import { printCode } from '../../common/command/printing/output';
 import { readComposeFiles, textOfFile } from '../../otherClusters/compose/composeFiles';
 import type { YamlValue } from '../../otherClusters/compose/yamlValues';
 import type { DockerCall } from './call';

@@ -6,8 +6,8 @@ import type { SystemError } from '../../../host/interfaces/files';
 import { posixPaths } from '../../../host/memory/posixPaths';
 import { basename, join } from '../../../host/paths';
 import { absolutePath } from '../../../host/process/commandState';
+import { writeUserFile } from '../../common/command/arguments/outputFile';
 import { CliRefusal } from '../../common/command/context';
-import { writeUserFile } from '../../common/command/outputFile';
 import type { DockerCall } from './call';
 import { ContainerFiles } from './containerFiles';
 

@@ -2,7 +2,7 @@ import { offering } from '../../../base/text/phrase';
 import { type Container, isUp } from '../../../sim/model/containers';
 import { isBroker, isConsideredAlive } from '../../../sim/model/liveness';
 import { CliRefusal } from '../../common/command/context';
-import { printCode } from '../../common/command/output';
+import { printCode } from '../../common/command/printing/output';
 import type { DockerCall } from './call';
 
 const fields: Readonly<Record<string, (container: Container, call: DockerCall) => string | boolean>> = {

@@ -4,9 +4,9 @@ import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { NodeLogs } from '../../../sim/nodeLogs/nodeLogs';
 import { logFiles } from '../../../sim/nodeLogs/templates';
 import { readLogTexts } from '../../../sim/nodeLogs/texts';
+import { sleepUntilChange } from '../../common/command/cluster/sleepUntilChange';
 import { CliRefusal } from '../../common/command/context';
 import { localized } from '../../common/command/language';
-import { sleepUntilChange } from '../../common/command/sleepUntilChange';
 import { readerOf } from '../../views/logs';
 import type { DockerCall } from './call';
 

@@ -4,7 +4,7 @@ import { notFoundExitCode } from '../../../host/process/exitCodes';
 import type { Streams } from '../../../host/terminal/streams';
 import { CommandRecorder } from '../../../storage/sessions/commandRecorder';
 import { withRecorder } from '../../../storage/sessions/openSessions';
-import { printHintLine } from '../../common/command/hint';
+import { printHintLine } from '../../common/command/hints/hint';
 import { localized, userTranslator } from '../../common/command/language';
 import { reportFailure } from '../../common/command/reportFailure';
 import type { DockerContext } from './call';

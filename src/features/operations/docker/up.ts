@@ -29,7 +29,7 @@ import { isReplayed } from '../../../storage/sessions/openSessions';
 import { SeededRandom } from '../../../storage/sessions/seededRandom';
 import { stretchesLostInFreshStart, stretchesMetaName } from '../../../storage/sessions/stretches';
 import { CliRefusal } from '../../common/command/context';
-import { printHintLine } from '../../common/command/hint';
+import { printHintLine } from '../../common/command/hints/hint';
 import { localized } from '../../common/command/language';
 import { createPlannedCluster, planOf, startPlanned } from '../../otherClusters/compose/applyProject';
 import { withDependencies } from '../../otherClusters/compose/composeFiles';

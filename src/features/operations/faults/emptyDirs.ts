@@ -16,7 +16,7 @@ import { removeKafkaDirs } from '../../../sim/operations/disks';
 import { changeZooKeeper } from '../../../sim/operations/zooKeeper';
 import { type CliContext, CliRefusal, CliUsageError, causeOf } from '../../common/command/context';
 import { localized } from '../../common/command/language';
-import { simulatedDirs } from '../../common/command/simulatedDirs';
+import { simulatedDirs } from '../../common/command/scripts/simulatedDirs';
 
 /** `kafka-lab fault lose-disk PATH...`: does to the simulated disks what `rm -rf` does to real ones. */
 export function emptyDirs(context: CliContext, typedPaths: readonly string[]): void {

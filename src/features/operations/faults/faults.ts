@@ -4,7 +4,7 @@ import type { Action } from '../../../sim/model/actions';
 import type { ClusterView } from '../../../sim/model/turn';
 import { runAction } from '../../../sim/operations/actions';
 import { type CliContext, causeOf } from '../../common/command/context';
-import { printNotes } from '../../common/command/lossWarning';
+import { printNotes } from '../../common/command/hints/lossWarning';
 import { type AfterOption, runLater } from './schedule';
 
 /** The subcommands of `kafka-lab fault` */

@@ -4,9 +4,9 @@ import { tableLines } from '../../../base/text/table';
 import { noNodesMessage } from '../../../sim/cluster/membership';
 import type { Role } from '../../../sim/operations/operation';
 import { zooKeeperFailureText } from '../../../sim/story/zooKeeperFailure';
-import { terminalCanvas } from '../../common/command/canvas';
 import type { CliContext } from '../../common/command/context';
-import type { FormatOption } from '../../common/command/output';
+import { terminalCanvas } from '../../common/command/printing/canvas';
+import type { FormatOption } from '../../common/command/printing/output';
 import { brokerTable } from '../../views/status/draw';
 import { clusterOverview } from '../../views/status/overview';
 

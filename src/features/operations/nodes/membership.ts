@@ -11,9 +11,9 @@ import { changeNodes, waitForJoin } from '../../../sim/operations/nodes';
 import type { Role } from '../../../sim/operations/operation';
 import { zooKeeperNotes } from '../../../sim/story/zooKeeperFailure';
 import { type CliContext, CliRefusal, causeOf } from '../../common/command/context';
+import { needsShellNote, usesWindowsShell } from '../../common/command/hints/shownCommands';
+import { suggestedServer } from '../../common/command/hints/suggestedServer';
 import { localized } from '../../common/command/language';
-import { needsShellNote, usesWindowsShell } from '../../common/command/shownCommands';
-import { suggestedServer } from '../../common/command/suggestedServer';
 import { failedStartNotes } from './processes';
 
 export interface AddOptions {

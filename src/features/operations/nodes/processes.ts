@@ -13,10 +13,10 @@ import {
 } from '../../../sim/operations/nodes';
 import type { Role } from '../../../sim/operations/operation';
 import { zooKeeperNotes } from '../../../sim/story/zooKeeperFailure';
+import { missingMajority } from '../../common/command/cluster/missingMajority';
 import { type CliContext, causeOf } from '../../common/command/context';
+import { printNotes } from '../../common/command/hints/lossWarning';
 import { localized } from '../../common/command/language';
-import { printNotes } from '../../common/command/lossWarning';
-import { missingMajority } from '../../common/command/missingMajority';
 
 export interface WaitOption {
   wait: boolean;

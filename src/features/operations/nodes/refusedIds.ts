@@ -1,7 +1,7 @@
 import { type Message, offering } from '../../../base/text/phrase';
 import { isNodeId } from '../../../sim/model/nodeIds';
 import { currentActivity } from '../../common/activity/current';
-import { suggestedCommand } from '../../common/command/suggestedCommand';
+import { suggestedCommand } from '../../common/command/hints/suggestedCommand';
 
 const groupsThatChangeNodes = ['broker', 'controller', 'fault'];
 const recoveringVerbs = ['start', 'resume', 'clear'];

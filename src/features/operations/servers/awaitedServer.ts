@@ -7,7 +7,7 @@ import type { ClusterView } from '../../../sim/model/turn';
 import { closeSessions, isReplayed } from '../../../storage/sessions/openSessions';
 import { peekAtCluster } from '../../../storage/sessions/peekAtCluster';
 import { flushBeforeWait } from '../../common/command/commandStreams';
-import { printHintLine } from '../../common/command/hint';
+import { printHintLine } from '../../common/command/hints/hint';
 import { localized } from '../../common/command/language';
 import { pollMs, type ScriptContext } from './scriptContext';
 

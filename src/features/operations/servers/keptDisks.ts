@@ -3,7 +3,7 @@ import type { Phrase } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
 import { currentCommand } from '../../../host/process/commandState';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
-import { simulatedDirs } from '../../common/command/simulatedDirs';
+import { simulatedDirs } from '../../common/command/scripts/simulatedDirs';
 
 /** Advice after "already exists", if a server was started since the topic's creation, perhaps after `rm -rf`. */
 export function keptDisksAdvice(view: StoredCluster, argv: readonly string[]): Phrase | undefined {

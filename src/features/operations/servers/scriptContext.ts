@@ -2,10 +2,10 @@ import type { Message } from '../../../base/text/phrase';
 import type { CommandCause } from '../../../sim/model/causes';
 import { operatorFolderOf } from '../../../storage/locations/operatorFolder';
 import type { CliContext } from '../../common/command/context';
-import { printHintLine } from '../../common/command/hint';
-import { withLabAdvice } from '../../common/command/labAdvice';
+import { printHintLine } from '../../common/command/hints/hint';
+import { withLabAdvice } from '../../common/command/hints/labAdvice';
+import { withLossWarning } from '../../common/command/hints/lossWarning';
 import { localized } from '../../common/command/language';
-import { withLossWarning } from '../../common/command/lossWarning';
 
 /** The environment of one of Kafka's start and stop scripts. */
 export interface ScriptContext {

@@ -1,9 +1,9 @@
 import type { ProfileId } from '../../../base/profiles/profile';
 import { defaultProfileId, modeNames, profiles } from '../../../base/profiles/profiles';
 import { currentHost } from '../../../host/host';
-import { menuKeys, runPrompt } from '../../common/command/ask';
 import type { CliContext } from '../../common/command/context';
 import { userTranslator } from '../../common/command/language';
+import { menuKeys, runPrompt } from '../../common/command/printing/ask';
 
 /** The answers to the questions that `init` asks if it has no flags. */
 export interface InitAnswers {

@@ -6,10 +6,10 @@ import { ShellHistory } from '../../../storage/files/shellHistory';
 import { removeSnapshots, snapshotsOf } from '../../../storage/files/snapshots';
 import { activeLink, baseHome } from '../../../storage/locations/clusterPaths';
 import { activityIn } from '../../common/activity/current';
-import { confirm } from '../../common/command/ask';
-import { requireLocalCluster } from '../../common/command/clusterPath';
+import { requireLocalCluster } from '../../common/command/arguments/clusterPath';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { localized } from '../../common/command/language';
+import { confirm } from '../../common/command/printing/ask';
 import { linkFolderName, removeLinks } from '../../common/commandsOnPath/links';
 
 /** `kafka-lab destroy` */

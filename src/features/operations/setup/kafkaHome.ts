@@ -11,9 +11,9 @@ import { makeFolder } from '../../../storage/files/createCluster';
 import { homeLogNames, kafkaHomeMarker, logsMarkerName, realKafkaJarIn } from '../../../storage/locations/kafkaHome';
 import { pathExists } from '../../../storage/store/clusterFile';
 import { type CliContext, CliRefusal } from '../../common/command/context';
+import { usesWindowsShell } from '../../common/command/hints/shownCommands';
 import { localized } from '../../common/command/language';
-import { printWrapped } from '../../common/command/output';
-import { usesWindowsShell } from '../../common/command/shownCommands';
+import { printWrapped } from '../../common/command/printing/output';
 import { foreignToolIn, writeReleaseBin } from '../../common/commandsOnPath/releaseBin';
 
 /** @throws CliRefusal if the working directory cannot become a Kafka home. Nothing has been written then */

@@ -1,8 +1,8 @@
 import { resetCluster } from '../../../storage/files/resetCluster';
 import { requireCluster } from '../../../storage/store/clusterFile';
-import { confirm } from '../../common/command/ask';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { localized } from '../../common/command/language';
+import { confirm } from '../../common/command/printing/ask';
 import { createPlannedCluster } from '../../otherClusters/compose/applyProject';
 
 /** `kafka-lab reset` */

@@ -16,11 +16,11 @@ import {
   snapshotsOf,
 } from '../../../storage/files/snapshots';
 import { type FileSummary, readFileSummary } from '../../../storage/store/fileSummary';
-import { terminalCanvas } from '../../common/command/canvas';
 import { type CliContext, CliRefusal } from '../../common/command/context';
+import { printOtherFolders } from '../../common/command/hints/noCluster';
 import { localized } from '../../common/command/language';
-import { printOtherFolders } from '../../common/command/noCluster';
-import type { FormatOption } from '../../common/command/output';
+import { terminalCanvas } from '../../common/command/printing/canvas';
+import type { FormatOption } from '../../common/command/printing/output';
 
 /** `kafka-lab snapshot save` */
 export function takeSnapshot(context: CliContext, name: string, { force }: { readonly force?: boolean }): void {

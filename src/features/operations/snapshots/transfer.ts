@@ -5,11 +5,11 @@ import { absolutePath } from '../../../host/process/commandState';
 import { privateDataOf, restoreCluster, saveCluster } from '../../../storage/files/savedClusters';
 import { importedSnapshotName, saveSnapshot } from '../../../storage/files/snapshots';
 import { isClusterFile, pathExists, requireCluster } from '../../../storage/store/clusterFile';
-import { newClusterPath, requireNoLabHere } from '../../common/command/clusterPath';
+import { newClusterPath, requireNoLabHere } from '../../common/command/arguments/clusterPath';
 import { type CliContext, CliRefusal } from '../../common/command/context';
-import { keepsOldText } from '../../common/command/oldText';
-import { printWrapped } from '../../common/command/output';
-import { suggestedCommand } from '../../common/command/suggestedCommand';
+import { suggestedCommand } from '../../common/command/hints/suggestedCommand';
+import { keepsOldText } from '../../common/command/oldReleases/oldText';
+import { printWrapped } from '../../common/command/printing/output';
 
 export interface ForceOption {
   readonly force?: boolean;

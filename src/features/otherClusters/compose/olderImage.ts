@@ -1,9 +1,9 @@
 import { lastZooKeeperProfile } from '../../../base/profiles/profiles';
 import type { Phrase } from '../../../base/text/phrase';
 import type { ContainerSpec } from '../../../sim/model/containers';
-import { confirm } from '../../common/command/ask';
 import type { CliContext } from '../../common/command/context';
 import { localized } from '../../common/command/language';
+import { confirm } from '../../common/command/printing/ask';
 import { type ReadOptions, type ReadProject, readProject } from './readProject';
 
 // Many tutorials use ZooKeeper with the tag `latest`. That worked until the tag moved to Kafka 4.

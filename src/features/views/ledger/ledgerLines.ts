@@ -3,8 +3,8 @@ import type { Phrase } from '../../../base/text/phrase';
 import type { LossEvent, RecordWithFate } from '../../../sim/model/ledger';
 import type { RetryEffect } from '../../../sim/model/records';
 import { lossSummary, neededEvents } from '../../../sim/story/lossText';
-import type { Canvas } from '../../common/command/canvas';
-import { keepsOldText } from '../../common/command/oldText';
+import { keepsOldText } from '../../common/command/oldReleases/oldText';
+import type { Canvas } from '../../common/command/printing/canvas';
 
 /** A record that a producer sent, and what happened to it. `kafka-lab ledger --format json` prints these fields. */
 export interface LedgerEntry {

@@ -7,8 +7,8 @@ import { PrometheusText } from '../../../sim/metrics/prometheus';
 import { findPartition } from '../../../sim/model/findPartition';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
+import { knownLog } from '../../common/command/cluster/knownLog';
 import { CliRefusal } from '../../common/command/context';
-import { knownLog } from '../../common/command/knownLog';
 import { shownGroups } from '../status/groups';
 
 /** In bigger clusters the JMX beans of single partitions are left out: Prometheus would get millions of lines. */

@@ -7,9 +7,9 @@ import { LogTail } from '../../../sim/nodeLogs/logTail';
 import { dueEvents } from '../../../sim/timers/dueEvents';
 import { pathExists } from '../../../storage/store/clusterFile';
 import { currentActivity } from '../../common/activity/current';
+import { sleepUntilWoken, watchCluster } from '../../common/command/cluster/sleepUntilChange';
 import type { CliContext } from '../../common/command/context';
-import { lastReadOffsets } from '../../common/command/lastRead';
-import { sleepUntilWoken, watchCluster } from '../../common/command/sleepUntilChange';
+import { lastReadOffsets } from '../../common/command/hints/lastRead';
 import { Film, type FilmPart } from './film';
 import { type Scene, sceneOf } from './scene';
 

@@ -1,11 +1,11 @@
 import type { Translator } from '../../../base/text/phrase';
 import { absolutePath } from '../../../host/process/commandState';
 import { LogTail } from '../../../sim/nodeLogs/logTail';
-import { terminalCanvas } from '../../common/command/canvas';
+import { writeOutput } from '../../common/command/arguments/outputFile';
+import { requireTopic, type TopicPattern } from '../../common/command/arguments/topicPattern';
 import type { CliContext } from '../../common/command/context';
 import { userLanguage } from '../../common/command/language';
-import { writeOutput } from '../../common/command/outputFile';
-import { requireTopic, type TopicPattern } from '../../common/command/topicPattern';
+import { terminalCanvas } from '../../common/command/printing/canvas';
 
 export interface TimelineOptions {
   readonly topic?: TopicPattern;

@@ -15,7 +15,7 @@ import { isInternalTopic } from '../../../sim/model/topicNames';
 import type { TailLine } from '../../../sim/nodeLogs/logTail';
 import { minIsrForWrites } from '../../../sim/rules/writes';
 import { zooKeeperProblem } from '../../../sim/story/zooKeeperFailure';
-import type { ReadOffsets } from '../../common/command/lastRead';
+import type { ReadOffsets } from '../../common/command/hints/lastRead';
 import { type Alert, alertsOf } from '../status/alerts';
 import type { BrokerOverview } from '../status/brokers';
 import { type ClusterOverview, clusterOverview } from '../status/overview';

@@ -1,7 +1,7 @@
 import type { Phrase } from '../../../base/text/phrase';
 import { tableLines } from '../../../base/text/table';
 import { timeText } from '../../../base/text/timeText';
-import type { Canvas } from '../../common/command/canvas';
+import type { Canvas } from '../../common/command/printing/canvas';
 import type { FilmPart, Frame } from './film';
 import type { ScenePartition } from './scene';
 

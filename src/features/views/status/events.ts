@@ -5,7 +5,7 @@ import { timeText } from '../../../base/text/timeText';
 import type { ClusterEvent, EventGroup } from '../../../sim/model/event';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { causePhrase, causeText } from '../../../sim/story/causeText';
-import type { Canvas } from '../../common/command/canvas';
+import type { Canvas } from '../../common/command/printing/canvas';
 
 /** An event. If `count` is greater than 1, it is the first of `count` similar events with the same cause. */
 export interface EventOverview extends ClusterEvent {

@@ -1,6 +1,6 @@
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { tableLines } from '../../../base/text/table';
-import type { Canvas } from '../../common/command/canvas';
+import type { Canvas } from '../../common/command/printing/canvas';
 import type { BrokerOverview } from './brokers';
 import type { PartitionOverview } from './partitions';
 

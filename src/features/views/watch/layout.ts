@@ -1,7 +1,7 @@
 import { displayWidth, wrapWords } from '../../../base/text/columns';
 import type { Phrase } from '../../../base/text/phrase';
 import { timeText } from '../../../base/text/timeText';
-import type { Canvas } from '../../common/command/canvas';
+import type { Canvas } from '../../common/command/printing/canvas';
 import type { BrokerOverview } from '../status/brokers';
 import { brokerTable, groupTable, headerTexts } from '../status/draw';
 import { type EventOverview, eventLine, eventLines } from '../status/events';

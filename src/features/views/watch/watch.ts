@@ -1,6 +1,6 @@
 import { currentHost } from '../../../host/host';
-import { terminalCanvas } from '../../common/command/canvas';
 import { type CliContext, CliRefusal } from '../../common/command/context';
+import { terminalCanvas } from '../../common/command/printing/canvas';
 
 /** `kafka-lab watch` */
 export async function watchCluster(context: CliContext): Promise<void> {

@@ -13,7 +13,7 @@ import type { Streams } from '../../../host/terminal/streams';
 import { homeFolderName } from '../../../storage/locations/clusterPaths';
 import { useKeptFile } from '../../../storage/sessions/openSessions';
 import { KeptFile } from '../../../storage/store/sqliteStore';
-import { shellClocks } from '../../common/command/shellClock';
+import { shellClocks } from '../../common/command/scripts/shellClock';
 import { ProgramEnvironment } from '../../common/commandsOnPath/programEnvironment';
 import { clusterKind } from '../../operations/docker/clusterKind';
 import {

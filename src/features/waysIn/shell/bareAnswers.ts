@@ -2,7 +2,7 @@ import { unlessFailed } from '../../../base/unlessFailed';
 import type { ByActivity } from '../../common/activity/activity';
 import { currentActivity } from '../../common/activity/current';
 import type { CliContext } from '../../common/command/context';
-import { printWrapped } from '../../common/command/output';
+import { printWrapped } from '../../common/command/printing/output';
 import { commandNames } from '../../common/commandsOnPath/links';
 import { realToolOnPath } from '../../common/commandsOnPath/realTools';
 import { activeAttempt } from './promptSteps';

@@ -7,7 +7,7 @@ import { isBroker } from '../../../sim/model/liveness';
 import { pathExists } from '../../../storage/store/clusterFile';
 import { activityIn, currentActivity } from '../../common/activity/current';
 import type { CliContext } from '../../common/command/context';
-import { phraseInLesson } from '../../common/command/labAdvice';
+import { phraseInLesson } from '../../common/command/hints/labAdvice';
 import { localized } from '../../common/command/language';
 import { LabAttempt } from '../../course/labs/attempt/labAttempt';
 import { toolCall } from './toolCall';

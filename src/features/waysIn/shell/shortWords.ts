@@ -2,8 +2,8 @@ import { shellText } from '../../../base/text/shell';
 import { type Activity, shortWords } from '../../common/activity/activity';
 import { currentActivity } from '../../common/activity/current';
 import type { CliContext } from '../../common/command/context';
+import { withShortWords } from '../../common/command/hints/promptWords';
 import { localized } from '../../common/command/language';
-import { withShortWords } from '../../common/command/promptWords';
 import { isAnswerWord } from './bareAnswers';
 
 /** A short word in the place of a command. It may be the name of a function that the line defines. */

@@ -1,7 +1,7 @@
 import type { Partition, Topic } from '../../../sim/model/cluster';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { stepRunsIn } from '../../../storage/files/stepRuns';
-import type { Canvas } from '../../common/command/canvas';
+import type { Canvas } from '../../common/command/printing/canvas';
 import type { LabAttempt } from '../../course/labs/attempt/labAttempt';
 import { questionsOf, type Step } from '../../course/labs/format/lab';
 import { commandsIn, solutionOf } from '../../course/labs/running/solutions';

@@ -5,8 +5,8 @@ import type { ShellTools } from '../../../host/interfaces/shell';
 import { dockerNames } from '../../../host/process/dockerNames';
 import { toolNames } from '../../../kafka/tools/registry';
 import type { CliContext } from '../../common/command/context';
-import { shellClocks } from '../../common/command/shellClock';
-import { shellDisks } from '../../common/command/shellDisks';
+import { shellClocks } from '../../common/command/scripts/shellClock';
+import { shellDisks } from '../../common/command/scripts/shellDisks';
 import { commandNames, linkFolder } from '../../common/commandsOnPath/links';
 import { clusterKind } from '../../operations/docker/clusterKind';
 

@@ -1,8 +1,8 @@
 import { translatorFor } from '../../../base/text/language';
-import { cliContext, runAsProgram } from '../../../commands';
-import { phraseInLesson } from '../../../features/common/command/labAdvice';
-import { shellClocks } from '../../../features/common/command/shellClock';
-import { shellDisks } from '../../../features/common/command/shellDisks';
+import { cliContext, runAsProgram } from '../../../entry/commands';
+import { phraseInLesson } from '../../../features/common/command/hints/labAdvice';
+import { shellClocks } from '../../../features/common/command/scripts/shellClock';
+import { shellDisks } from '../../../features/common/command/scripts/shellDisks';
 import { commandNames } from '../../../features/common/commandsOnPath/links';
 import { clusterKind } from '../../../features/operations/docker/clusterKind';
 import { FolderMoves } from '../../../features/waysIn/shell/folderMoves';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { yesOrNo } from '../../../../src/features/common/command/ask';
+import { yesOrNo } from '../../../../src/features/common/command/printing/ask';
 
 test('a yes-or-no question accepts English and Korean, and guesses nothing', () => {
   for (const text of ['y', ' Yes', '네', '예'.normalize('NFD'), 'ㅛ']) expect(yesOrNo(text, false), text).toBe(true);

@@ -2,8 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import { join, win32 } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { runCommand } from '../../../../src/commands';
-import { ShownCommands } from '../../../../src/features/common/command/shownCommands';
+import { runCommand } from '../../../../src/entry/commands';
+import { ShownCommands } from '../../../../src/features/common/command/hints/shownCommands';
 import { withShownFolder } from '../../../../src/features/course/labs/running/sandbox';
 import { currentHost, useHost } from '../../../../src/host/host';
 import { portableShell } from '../../../../src/host/portableShell';

@@ -1,4 +1,4 @@
-import { cliContext } from '../../../../src/commands';
+import { cliContext } from '../../../../src/entry/commands';
 import { capturingStreams } from '../../../../src/host/terminal/streams';
 
 /** The context of a command that runs in the test's process, and prints nothing. */

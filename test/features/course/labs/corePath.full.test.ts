@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { answerCall } from '../../../../src/commands';
+import { answerCall } from '../../../../src/entry/commands';
 import { bundledLab } from '../../../../src/features/course/labs/catalog/labCatalog';
 import { scenariosOf } from '../../../../src/features/course/labs/format/lab';
 import { Sandbox } from '../../../../src/features/course/labs/running/sandbox';

@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { runAsProgram } from '../../../../src/commands';
+import { runAsProgram } from '../../../../src/entry/commands';
 import { commandNames } from '../../../../src/features/common/commandsOnPath/links';
 import type { InputChunk } from '../../../../src/host/terminal/streams';
 import { newFolder, TestSession } from '../../../host/shell/testSession';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { toBytes } from '../../../../src/base/bytes';
 import { splitShellWords } from '../../../../src/base/text/typedWords';
-import { runCaptured } from '../../../../src/commands';
+import { runCaptured } from '../../../../src/entry/commands';
 import type { CommandState, Environment } from '../../../../src/host/interfaces/processes';
 import { innerCommandState } from '../../../../src/host/process/commandState';
 import { mustBeChecked } from '../../../uncheckedFailures';

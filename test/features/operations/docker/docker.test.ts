@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { runAsProgram } from '../../../../src/commands';
+import { runAsProgram } from '../../../../src/entry/commands';
 import { commandNames } from '../../../../src/features/common/commandsOnPath/links';
 import { firstForbiddenCommand } from '../../../../src/features/course/share/allowedCommands';
 import { clusterKind } from '../../../../src/features/operations/docker/clusterKind';

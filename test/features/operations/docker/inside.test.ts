@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { runAsProgram } from '../../../../src/commands';
+import { runAsProgram } from '../../../../src/entry/commands';
 import { commandNames } from '../../../../src/features/common/commandsOnPath/links';
 import { clusterKind } from '../../../../src/features/operations/docker/clusterKind';
 import { newFolder, TestSession } from '../../../host/shell/testSession';

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { cliContext } from '../../../../src/commands';
+import { cliContext } from '../../../../src/entry/commands';
 import { shellTools } from '../../../../src/features/waysIn/shell/toolCall';
 import { portableShell } from '../../../../src/host/portableShell';
 import { innerCommandState, runWithState } from '../../../../src/host/process/commandState';

@@ -2,7 +2,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { runAsProgram } from '../../../../src/commands';
+import { runAsProgram } from '../../../../src/entry/commands';
 import { commandNames } from '../../../../src/features/common/commandsOnPath/links';
 import { clusterKind } from '../../../../src/features/operations/docker/clusterKind';
 import { newFolder, TestSession } from '../../../host/shell/testSession';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { splitShellWords } from '../../../../src/base/text/typedWords';
-import { answerCall } from '../../../../src/commands';
+import { answerCall } from '../../../../src/entry/commands';
 
 const server = '--bootstrap-server localhost:9092';
 const clusterId = '4L6g3nShT-eMCtKaaX86sw';

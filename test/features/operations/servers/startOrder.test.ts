@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runCaptured } from '../../../../src/commands';
+import { runCaptured } from '../../../../src/entry/commands';
 import { innerCommandState } from '../../../../src/host/process/commandState';
 import { signalExitCodes } from '../../../../src/host/process/exitCodes';
 import { User } from '../../course/share/user';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { profiles } from '../../../../src/base/profiles/profiles';
-import { answerCall } from '../../../../src/commands';
+import { answerCall } from '../../../../src/entry/commands';
 import { execFileSync } from '../../../childProcess.mjs';
 import { projectFolder } from '../../../process/sandbox';
 

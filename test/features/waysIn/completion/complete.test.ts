@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { needsMoreLines, splitShellWords } from '../../../../src/base/text/typedWords';
-import { answerCall } from '../../../../src/commands';
+import { answerCall } from '../../../../src/entry/commands';
 import { tools } from '../../../../src/kafka/tools/registry';
 import { spawnSync } from '../../../childProcess.mjs';
 

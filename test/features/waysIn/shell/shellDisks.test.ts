@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { runAsProgram } from '../../../../src/commands';
-import { shellDisks } from '../../../../src/features/common/command/shellDisks';
+import { runAsProgram } from '../../../../src/entry/commands';
+import { shellDisks } from '../../../../src/features/common/command/scripts/shellDisks';
 import { commandNames } from '../../../../src/features/common/commandsOnPath/links';
 import { newFolder, TestSession } from '../../../host/shell/testSession';
 

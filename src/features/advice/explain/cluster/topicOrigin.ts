@@ -8,7 +8,7 @@ import type { RecordCause } from '../../../../sim/model/records';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../sim/model/topicNames';
 import { causePhrase, commandOrReason } from '../../../../sim/story/causeText';
-import { suggestedServer } from '../../../common/command/suggestedServer';
+import { suggestedServer } from '../../../common/command/hints/suggestedServer';
 
 /** Only ZooKeeper mode has this state. */
 export const deletionText: Phrase = [

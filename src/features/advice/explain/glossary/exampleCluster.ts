@@ -18,7 +18,7 @@ import { logDirsOf } from '../../../../sim/model/logDirs';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { currentActivity } from '../../../common/activity/current';
 import type { CliContext } from '../../../common/command/context';
-import { suggestedServer } from '../../../common/command/suggestedServer';
+import { suggestedServer } from '../../../common/command/hints/suggestedServer';
 import type { ComposeAdvice } from '../../../views/status/compose/advice';
 import type { Symptom } from '../diagnosis/symptoms';
 import { type Finding, findingFor, otherSymptomFor } from '../logLines/findings';

@@ -7,7 +7,7 @@ import { appliedConfigState, catalogOf } from '../../../../sim/cluster/nodeConfi
 import type { ClusterNode } from '../../../../sim/model/cluster';
 import { isBroker } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
-import { suggestedServer } from '../../../common/command/suggestedServer';
+import { suggestedServer } from '../../../common/command/hints/suggestedServer';
 import { nameList } from '../../../views/status/effects';
 import type { Words } from '../diagnosis/trials';
 import type { ExplainPrinter } from '../printer';

@@ -14,7 +14,7 @@ import type { ClusterView } from '../../../../sim/model/turn';
 import { isZooKeeperStopped } from '../../../../sim/model/zooKeeperState';
 import { zooKeeperFailureOf, zooKeeperReturn } from '../../../../sim/story/zooKeeperFailure';
 import { clientLocation } from '../../../../storage/sessions/clientPlace';
-import type { ToolRun } from '../../../common/command/toolWatcher';
+import type { ToolRun } from '../../../common/command/toolRuns/toolWatcher';
 import { adviceForMistakes } from '../repairs/composeFile';
 
 /** The values for the placeholders of hints. A fact that does not hold is undefined. */

@@ -3,7 +3,7 @@ import type { AclBinding, AclOperation, AclResourceType } from '../../../../base
 import { hasAuthorizer } from '../../../../sim/cluster/acls';
 import { firstLiveBroker } from '../../../../sim/cluster/nodeConfigs';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
-import type { ToolUse } from '../../../common/command/toolWatcher';
+import type { ToolUse } from '../../../common/command/toolRuns/toolWatcher';
 
 // Whether an ACL or a quota could concern a client in Kafka. An unknown user, client id or resource matches each one.
 

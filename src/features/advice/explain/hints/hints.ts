@@ -3,10 +3,10 @@ import { english, offeredChange, offering, type Phrase } from '../../../../base/
 import { isReplayed, openSessions } from '../../../../storage/sessions/openSessions';
 import { pathExists } from '../../../../storage/store/clusterFile';
 import type { CliContext } from '../../../common/command/context';
-import { printHintLine } from '../../../common/command/hint';
+import { printHintLine } from '../../../common/command/hints/hint';
+import { withLossWarning } from '../../../common/command/hints/lossWarning';
 import { localized, userLanguage } from '../../../common/command/language';
-import { withLossWarning } from '../../../common/command/lossWarning';
-import type { ToolRun } from '../../../common/command/toolWatcher';
+import type { ToolRun } from '../../../common/command/toolRuns/toolWatcher';
 import { readIndex } from '../glossary/entries';
 import { errorIn } from '../logLines/lines';
 import type { Facts } from './addressFacts';

@@ -8,9 +8,9 @@ import { clientLocation } from '../../../../storage/sessions/clientPlace';
 import { openSessions } from '../../../../storage/sessions/openSessions';
 import { pathExists } from '../../../../storage/store/clusterFile';
 import type { CliContext } from '../../../common/command/context';
-import { ignoreFailedSearch, printHintLine, showsHints } from '../../../common/command/hint';
+import { ignoreFailedSearch, printHintLine, showsHints } from '../../../common/command/hints/hint';
 import { localized, userLanguage } from '../../../common/command/language';
-import type { ToolUse } from '../../../common/command/toolWatcher';
+import type { ToolUse } from '../../../common/command/toolRuns/toolWatcher';
 import { inZooKeeper, NoEffectTable, securedListeners, securityProtocolOfListener } from '../glossary/noEffect';
 import { mayBeDenied, mayBeThrottled } from './clientLimits';
 

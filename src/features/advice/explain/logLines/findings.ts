@@ -10,7 +10,7 @@ import type { FailedStart } from '../../../../sim/model/failedActions';
 import { cutSinceMs } from '../../../../sim/model/links';
 import { hasProcess, isBroker } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
-import { suggestedServer } from '../../../common/command/suggestedServer';
+import { suggestedServer } from '../../../common/command/hints/suggestedServer';
 import { nameList } from '../../../views/status/effects';
 import { impossibleTopics } from '../../../views/status/internalTopics';
 import { type OffsetProblem, offsetProblems } from '../../../views/status/offsetProblems';

@@ -3,7 +3,7 @@ import { countPhrase, joinPhrases, type Phrase } from '../../../../base/text/phr
 import type { RecordCause } from '../../../../sim/model/records';
 import { offsetsTopic } from '../../../../sim/model/topicNames';
 import { causePhrase } from '../../../../sim/story/causeText';
-import type { RecordText } from '../../../common/command/recordText';
+import type { RecordText } from '../../../common/command/printing/recordText';
 import { nameList } from '../../../views/status/effects';
 
 // What a new leader costs, as data for `--format json` and as sentences.

@@ -7,7 +7,7 @@ import { isOpenToClients } from '../../../../sim/model/linkedNodes';
 import { isBroker, servingBrokerIds } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../../sim/model/turn';
-import { suggestedAddress } from '../../../common/command/suggestedServer';
+import { suggestedAddress } from '../../../common/command/hints/suggestedServer';
 
 /** A wait of this length (ms) is worth a repair, even if it ends by itself. */
 export const longWaitMs = 60_000;

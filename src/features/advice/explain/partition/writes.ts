@@ -11,7 +11,7 @@ import { cutSinceMs, type LinkEnd } from '../../../../sim/model/links';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../../sim/model/turn';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
-import { smallestBatch } from '../../../common/command/smallestBatch';
+import { smallestBatch } from '../../../common/command/cluster/smallestBatch';
 import { asKnownToLeader, hangingFollowers, unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
 import { trialCause, type Words } from '../diagnosis/trials';
 import { diskRepair } from '../repairs/repairs';

@@ -3,7 +3,7 @@ import { knowledgeOf } from '../../../../sim/model/knowledge';
 import type { LedgerBatch, RecordWithFate } from '../../../../sim/model/ledger';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { containsRecord } from '../../../../sim/rules/lineage';
-import { recordText } from '../../../common/command/recordText';
+import { recordText } from '../../../common/command/printing/recordText';
 import type { RecordAtRisk } from '../partition/newLeader';
 
 // A partition can have millions of records after a load. So nothing here keeps the committed ones.

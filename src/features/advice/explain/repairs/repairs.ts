@@ -7,7 +7,7 @@ import { hasProcess, isBroker, isConsideredAlive, isController } from '../../../
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../sim/model/topicNames';
 import type { ClusterView } from '../../../../sim/model/turn';
-import { suggestedServer } from '../../../common/command/suggestedServer';
+import { suggestedServer } from '../../../common/command/hints/suggestedServer';
 import { creationSettings, fittingSettings } from '../../../views/status/internalTopics';
 import type { OffsetProblem } from '../../../views/status/offsetProblems';
 import { unreachableBroker } from '../cluster/broker';

@@ -8,7 +8,7 @@ import { isZooKeeperEmptied } from '../../../../sim/model/zooKeeperState';
 import { zooKeeperReturn } from '../../../../sim/story/zooKeeperFailure';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { causeOfLastElection } from '../../../common/checks/reasons';
-import { suggestedAddress } from '../../../common/command/suggestedServer';
+import { suggestedAddress } from '../../../common/command/hints/suggestedServer';
 import type { RunTrial, Words } from '../diagnosis/trials';
 import { comeToRest, waitOnCopy } from '../diagnosis/trialWait';
 import { acknowledgedLosses, lossCount, type NewLeader, type NextLeader } from '../partition/newLeader';

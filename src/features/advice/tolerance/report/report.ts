@@ -3,7 +3,7 @@ import { acksText } from '../../../../base/text/acksText';
 import { countPhrase, english, joinPhrases, type Phrase, type Translator } from '../../../../base/text/phrase';
 import { tableLines } from '../../../../base/text/table';
 import { offsetsTopic } from '../../../../sim/model/topicNames';
-import type { Canvas } from '../../../common/command/canvas';
+import type { Canvas } from '../../../common/command/printing/canvas';
 import { sentenceLines } from '../../rehearse/layout';
 import { replicaCount, type Shape } from '../model/shape';
 import type { Accident } from '../script/episodes';

@@ -4,7 +4,7 @@ import { shellText } from '../../../../base/text/shell';
 import { timeText } from '../../../../base/text/timeText';
 import type { EventGroup, EventKind } from '../../../../sim/model/event';
 import type { CliContext } from '../../../common/command/context';
-import { keepsOldText } from '../../../common/command/oldText';
+import { keepsOldText } from '../../../common/command/oldReleases/oldText';
 import { bundledLabTitle } from '../../labs/catalog/labCatalog';
 import { withHints } from '../../labs/handIns/replayedResult';
 import { inLanguage } from '../format/catalog';

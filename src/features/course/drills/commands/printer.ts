@@ -5,10 +5,10 @@ import { loadPaint, type Paint } from '../../../../base/text/paint';
 import type { Phrase, Translator } from '../../../../base/text/phrase';
 import { tableLines } from '../../../../base/text/table';
 import type { CliContext } from '../../../common/command/context';
+import { forLearner } from '../../../common/command/hints/promptWords';
+import { ShownCommands } from '../../../common/command/hints/shownCommands';
 import { outputTranslator } from '../../../common/command/language';
-import { keepsOldText } from '../../../common/command/oldText';
-import { forLearner } from '../../../common/command/promptWords';
-import { ShownCommands } from '../../../common/command/shownCommands';
+import { keepsOldText } from '../../../common/command/oldReleases/oldText';
 import { heightOf } from '../../labs/commands/pages';
 
 /** Longest line of prose, in columns: wider text is hard to read. */

@@ -1,5 +1,5 @@
-import { isAtCoursePrompt } from '../../../common/command/shellOffer';
-import { ShownCommands } from '../../../common/command/shownCommands';
+import { isAtCoursePrompt } from '../../../common/command/hints/shellOffer';
+import { ShownCommands } from '../../../common/command/hints/shownCommands';
 import { pagesOf } from '../../labs/commands/pages';
 import type { Result } from '../scoring/score';
 import { faultsOf, incidentsOf, printScore, retryCommand, whyNotPassed } from './debriefing';

@@ -10,7 +10,7 @@ import type { DeliveryException } from '../../../../kafka/clients/producer/deliv
 import { ProducerClient } from '../../../../kafka/clients/producer/producerClient';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
-import { commandEnvironment } from '../../../common/command/commandEnvironment';
+import { commandEnvironment } from '../../../common/command/toolRuns/commandEnvironment';
 import { overviewPartitions } from '../../../views/status/partitions';
 import type { Settings } from '../format/drill';
 import { drillGroups } from '../format/drillGroups';

@@ -6,7 +6,7 @@ import { deadlineSchema, withValues } from '../../../../base/schemas';
 import { shellText } from '../../../../base/text/shell';
 import { optionValue } from '../../../../base/typedCall';
 import { toolNames } from '../../../../kafka/tools/registry';
-import { readCall } from '../../../common/command/readCall';
+import { readCall } from '../../../common/command/arguments/readCall';
 import { parseDirectCall } from '../../labs/running/directCall';
 
 /** A command of the learner, with what it has used of its input and files. A replay needs nothing else. */

@@ -12,9 +12,13 @@ import { repairPart } from '../../../../sim/operations/repairs';
 import { clusterFileIn } from '../../../../storage/locations/clusterPaths';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { shareHeldFile, withHeldFile } from '../../../../storage/sessions/openSessions';
+import { readCall } from '../../../common/command/arguments/readCall';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
-import { followRelease, withoutEmptyServers, wordsWithEffectOf } from '../../../common/command/olderEffects';
-import { readCall } from '../../../common/command/readCall';
+import {
+  followRelease,
+  withoutEmptyServers,
+  wordsWithEffectOf,
+} from '../../../common/command/oldReleases/olderEffects';
 import { type Application, work } from '../incident/applications';
 import { kindOf, type Move } from './moves';
 import { type Diagnosis, parseRequest, type Request } from './requests';

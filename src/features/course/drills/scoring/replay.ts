@@ -7,7 +7,7 @@ import { join } from '../../../../host/paths';
 import type { EventGroup } from '../../../../sim/model/event';
 import { clusterFileIn } from '../../../../storage/locations/clusterPaths';
 import { evaluateCheck, parseCheck } from '../../../common/checks/check';
-import { readCall } from '../../../common/command/readCall';
+import { readCall } from '../../../common/command/arguments/readCall';
 import { groupOverviews } from '../../../views/status/groups';
 import type { Application } from '../incident/applications';
 import { fill, type Incident, type Scenario } from '../incident/scenario';

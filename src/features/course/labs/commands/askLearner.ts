@@ -1,9 +1,9 @@
 import type { Phrase, Translator } from '../../../../base/text/phrase';
 import { escapeControls } from '../../../../base/text/visible';
 import { currentHost } from '../../../../host/host';
-import { menuKeys, runPrompt } from '../../../common/command/ask';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { localized } from '../../../common/command/language';
+import { menuKeys, runPrompt } from '../../../common/command/printing/ask';
 import { parseAnswer } from '../attempt/answers';
 import type { Question } from '../format/lab';
 import { LabError } from '../running/preparation';

@@ -1,7 +1,7 @@
 import { countPhrase } from '../../../../base/text/phrase';
-import { confirm } from '../../../common/command/ask';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { localized } from '../../../common/command/language';
+import { confirm } from '../../../common/command/printing/ask';
 import { isBundledLab } from '../catalog/labCatalog';
 import { namingLine } from '../running/shellRefusal';
 import { readLabText } from './labText';

@@ -1,6 +1,6 @@
 import { printEnvelope } from '../../../../base/text/envelope';
 import type { CliContext } from '../../../common/command/context';
-import type { FormatOption } from '../../../common/command/output';
+import type { FormatOption } from '../../../common/command/printing/output';
 import { isStillHidden, toolHint } from '../attempt/hiddenBlocks';
 import { earlierHint } from '../attempt/hints';
 import type { Hint } from '../format/lab';

@@ -5,10 +5,10 @@ import { activeLab, clusterFileIn, setActiveLab } from '../../../../storage/loca
 import { drillLabId } from '../../../../storage/locations/drillFolder';
 import { pathExists } from '../../../../storage/store/clusterFile';
 import { CheckFailed, type CliContext, CliRefusal } from '../../../common/command/context';
+import { withOtherFolders } from '../../../common/command/hints/noCluster';
 import { userLanguage, userTranslator } from '../../../common/command/language';
-import { withOtherFolders } from '../../../common/command/noCluster';
-import { keepsOldText } from '../../../common/command/oldText';
-import type { FormatOption } from '../../../common/command/output';
+import { keepsOldText } from '../../../common/command/oldReleases/oldText';
+import type { FormatOption } from '../../../common/command/printing/output';
 import { requireIntactLab } from '../attempt/damagedFiles';
 import { commandsToRepeat } from '../attempt/failedCommand';
 import { LabAttempt, type StepResult } from '../attempt/labAttempt';

@@ -7,7 +7,7 @@ import { dirname } from '../../../../host/paths';
 import { absolutePath } from '../../../../host/process/commandState';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { localized } from '../../../common/command/language';
-import type { FormatOption } from '../../../common/command/output';
+import type { FormatOption } from '../../../common/command/printing/output';
 import { bundledLabsFolder, isBundledLab, labHeadsIn } from '../catalog/labCatalog';
 import type { Finding } from '../format/finding';
 import { commandsOf, consoleGroupsOf, type Lab, type Problem, type Question, variantOf } from '../format/lab';

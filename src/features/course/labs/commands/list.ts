@@ -1,11 +1,11 @@
 import { printEnvelope } from '../../../../base/text/envelope';
 import { loadPaint } from '../../../../base/text/paint';
-import type { Canvas } from '../../../common/command/canvas';
 import type { CliContext } from '../../../common/command/context';
+import { printOtherFolders } from '../../../common/command/hints/noCluster';
 import { localized, outputTranslator, userLanguage } from '../../../common/command/language';
-import { printOtherFolders } from '../../../common/command/noCluster';
-import { keepsOldText } from '../../../common/command/oldText';
-import type { FormatOption } from '../../../common/command/output';
+import { keepsOldText } from '../../../common/command/oldReleases/oldText';
+import type { Canvas } from '../../../common/command/printing/canvas';
+import type { FormatOption } from '../../../common/command/printing/output';
 import { warnOfDamagedLabs } from '../attempt/damagedFiles';
 import { courseLabs, ownLabsFolder } from '../catalog/course';
 import { type ListedLab, withLabProgress } from '../catalog/listedLab';

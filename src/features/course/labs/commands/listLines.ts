@@ -1,7 +1,7 @@
 import { displayWidth, wrapWords } from '../../../../base/text/columns';
 import type { Phrase } from '../../../../base/text/phrase';
 import { tableLines } from '../../../../base/text/table';
-import type { Canvas } from '../../../common/command/canvas';
+import type { Canvas } from '../../../common/command/printing/canvas';
 import { dueCards } from '../attempt/review';
 import { scoreText } from '../attempt/score';
 import { startCommand } from '../catalog/course';

@@ -2,9 +2,9 @@ import { withWriteErrors } from '../../../../host/files/fileErrors';
 import { fileSystem } from '../../../../host/host';
 import { pathToOpen } from '../../../../host/process/commandState';
 import { isLabId } from '../../../../storage/locations/clusterPaths';
+import { writeUserFile } from '../../../common/command/arguments/outputFile';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { localized, userLanguage } from '../../../common/command/language';
-import { writeUserFile } from '../../../common/command/outputFile';
 import { templateOf } from '../format/template';
 
 /**

@@ -2,7 +2,7 @@ import { shellText } from '../../../../base/text/shell';
 import { currentHost } from '../../../../host/host';
 import { currentCommand } from '../../../../host/process/commandState';
 import { operatorFolderOf } from '../../../../storage/locations/operatorFolder';
-import { canOfferShell } from '../../../common/command/shellOffer';
+import { canOfferShell } from '../../../common/command/hints/shellOffer';
 import type { LabAttempt } from '../attempt/labAttempt';
 
 /** The command that leads to the operator's folder. Empty if the lab has none, or if the learner is in it. */

@@ -3,8 +3,8 @@ import type { Translator } from '../../../../base/text/phrase';
 import { currentHost } from '../../../../host/host';
 import type { Key } from '../../../../host/interfaces/terminal';
 import type { CliContext } from '../../../common/command/context';
-import { ownRows } from '../../../common/command/ownText';
-import { canOfferShell } from '../../../common/command/shellOffer';
+import { canOfferShell } from '../../../common/command/hints/shellOffer';
+import { ownRows } from '../../../common/command/printing/ownText';
 
 export interface ScreenSize {
   readonly columns: number;

@@ -1,12 +1,12 @@
 import { printEnvelope } from '../../../../base/text/envelope';
 import { loadPaint, type Paint } from '../../../../base/text/paint';
 import { countPhrase, type Phrase } from '../../../../base/text/phrase';
+import { writeUserFile } from '../../../common/command/arguments/outputFile';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
-import { printHintLine } from '../../../common/command/hint';
+import { printHintLine } from '../../../common/command/hints/hint';
 import { localized } from '../../../common/command/language';
-import type { FormatOption } from '../../../common/command/output';
-import { printCode } from '../../../common/command/output';
-import { writeUserFile } from '../../../common/command/outputFile';
+import type { FormatOption } from '../../../common/command/printing/output';
+import { printCode } from '../../../common/command/printing/output';
 import { isBundledLab } from '../catalog/labCatalog';
 import { splitFrontMatter } from '../format/frontMatter';
 import { commandsOf } from '../format/lab';

@@ -5,7 +5,7 @@ import { english, type Message, type Phrase } from '../../../../base/text/phrase
 import { currentHost } from '../../../../host/host';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { localized, userTranslator } from '../../../common/command/language';
-import type { FormatOption } from '../../../common/command/output';
+import type { FormatOption } from '../../../common/command/printing/output';
 import { commandsOf } from '../format/lab';
 import { ClusterClient } from '../real/clusterClient';
 import { kafkaHomeAt } from '../real/kafkaHome';

@@ -2,8 +2,8 @@ import { loadPaint, type Paint } from '../../../../base/text/paint';
 import type { Phrase } from '../../../../base/text/phrase';
 import { currentHost } from '../../../../host/host';
 import { type CliContext, CliExit } from '../../../common/command/context';
-import { isBesideGuide } from '../../../common/command/guide';
-import { canOfferShell, shellOffer } from '../../../common/command/shellOffer';
+import { canOfferShell, shellOffer } from '../../../common/command/hints/shellOffer';
+import { isBesideGuide } from '../../../common/command/printing/guide';
 import { isPrediction } from '../attempt/answers';
 import type { LabAttempt, StepResult } from '../attempt/labAttempt';
 import {

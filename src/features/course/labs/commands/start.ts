@@ -6,11 +6,11 @@ import { absolutePath, unseededRandom } from '../../../../host/process/commandSt
 import { progressFileIn } from '../../../../storage/files/labProgress';
 import { setActiveLab } from '../../../../storage/locations/clusterPaths';
 import { activityIn } from '../../../common/activity/current';
-import { announceCluster } from '../../../common/command/clusterSwitch';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
-import { printHintLine } from '../../../common/command/hint';
+import { announceCluster } from '../../../common/command/hints/clusterSwitch';
+import { printHintLine } from '../../../common/command/hints/hint';
 import { localized, userLanguage } from '../../../common/command/language';
-import type { FormatOption } from '../../../common/command/output';
+import type { FormatOption } from '../../../common/command/printing/output';
 import { keepDamagedFiles, repairLab, requireIntactLab } from '../attempt/damagedFiles';
 import { LabAttempt } from '../attempt/labAttempt';
 import { LabFolder } from '../attempt/labFolder';

@@ -2,8 +2,8 @@ import { absolutePath } from '../../../../host/process/commandState';
 import { activeLab, clusterFileIn, labFolder, setActiveLab } from '../../../../storage/locations/clusterPaths';
 import { drillLabId } from '../../../../storage/locations/drillFolder';
 import type { CliContext } from '../../../common/command/context';
-import { printWrapped } from '../../../common/command/output';
-import { suggestedCommand } from '../../../common/command/suggestedCommand';
+import { suggestedCommand } from '../../../common/command/hints/suggestedCommand';
+import { printWrapped } from '../../../common/command/printing/output';
 import { writeBrokerLogs } from '../../../operations/servers/brokerLogs';
 import {
   exportCluster,

@@ -4,10 +4,10 @@ import { english, type Message, type Phrase } from '../../../../base/text/phrase
 import { escapeControls } from '../../../../base/text/visible';
 import { currentHost } from '../../../../host/host';
 import { absolutePath } from '../../../../host/process/commandState';
+import { writeOutput } from '../../../common/command/arguments/outputFile';
 import { CheckFailed, type CliContext, CliRefusal } from '../../../common/command/context';
 import { localized, userLanguage, userTranslator } from '../../../common/command/language';
-import { keepsOldText } from '../../../common/command/oldText';
-import { writeOutput } from '../../../common/command/outputFile';
+import { keepsOldText } from '../../../common/command/oldReleases/oldText';
 import { heightOf, showPages } from '../commands/pages';
 import { byQuestion } from '../handIns/classAnswers';
 import { byLearner, type ClassWork } from '../handIns/learners';

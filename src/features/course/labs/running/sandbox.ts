@@ -18,7 +18,7 @@ import { clusterFileIn, homeFolderName, isPartOfCluster } from '../../../../stor
 import { operatorMarkerIn } from '../../../../storage/locations/operatorFolder';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { closeSessions, closeSessionsOf } from '../../../../storage/sessions/openSessions';
-import { shellClocks } from '../../../common/command/shellClock';
+import { shellClocks } from '../../../common/command/scripts/shellClock';
 import { parseDirectCall } from './directCall';
 import { createLabCluster, type LabClusterPlan } from './labCluster';
 import { withLineEnd } from './runBlocks';

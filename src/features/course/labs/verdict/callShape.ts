@@ -1,7 +1,7 @@
 import { commandNameIn } from '../../../../base/text/commandNames';
 import { simpleCommandsOf } from '../../../../base/text/typedWords';
 import { type CallOption, optionValue, type TypedCall } from '../../../../base/typedCall';
-import { isOurProgram, readCall } from '../../../common/command/readCall';
+import { isOurProgram, readCall } from '../../../common/command/arguments/readCall';
 import { fileWrittenBy } from '../running/solutions';
 
 /** A `TypedCall` as a lab compares it. Tools that do the same have one shape. Other programs have one too. */

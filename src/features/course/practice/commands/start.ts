@@ -1,10 +1,10 @@
 import { isPractising } from '../../../../storage/locations/practiceFolder';
 import { rememberCluster } from '../../../../storage/locations/userFolder';
 import type { OpenPrompt } from '../../../common/activity/promptGuide';
-import { announceCluster } from '../../../common/command/clusterSwitch';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
-import type { FormatOption } from '../../../common/command/output';
-import { isAtPrompt } from '../../../common/command/shellOffer';
+import { announceCluster } from '../../../common/command/hints/clusterSwitch';
+import { isAtPrompt } from '../../../common/command/hints/shellOffer';
+import type { FormatOption } from '../../../common/command/printing/output';
 import { type ConsentOptions, requireConsent } from '../../labs/commands/consent';
 import { cardKeyOf, exercisesNamed } from '../format/catalog';
 import { readPractice } from '../round/practiceFile';

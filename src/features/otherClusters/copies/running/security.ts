@@ -7,8 +7,8 @@ import { parseProperties } from '../../../../base/jvm/properties';
 import { normalizedText } from '../../../../base/text/textEncoding';
 import { fileSystem } from '../../../../host/host';
 import { currentCommand, pathToOpen } from '../../../../host/process/commandState';
+import { fileBytes } from '../../../common/command/arguments/fileBytes';
 import { CliRefusal } from '../../../common/command/context';
-import { fileBytes } from '../../../common/command/fileBytes';
 import { type ClientOptions, savedOutputAdvice } from '../../../common/wire/brokerConnection';
 import { type KeyStore, readStore } from './stores';
 

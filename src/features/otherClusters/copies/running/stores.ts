@@ -1,5 +1,5 @@
+import { fileBytes } from '../../../common/command/arguments/fileBytes';
 import { CliRefusal } from '../../../common/command/context';
-import { fileBytes } from '../../../common/command/fileBytes';
 
 /** The first four bytes of a JKS file, in hexadecimal. */
 const jksMagic = 'feedfeed';

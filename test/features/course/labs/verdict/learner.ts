@@ -1,4 +1,4 @@
-import { answerCall } from '../../../../../src/commands';
+import { answerCall } from '../../../../../src/entry/commands';
 import { evaluateCheck, queryValue } from '../../../../../src/features/common/checks/check';
 import { LabAttempt } from '../../../../../src/features/course/labs/attempt/labAttempt';
 import { Sandbox } from '../../../../../src/features/course/labs/running/sandbox';

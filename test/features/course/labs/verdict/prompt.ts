@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { runCommand } from '../../../../../src/commands';
+import { runCommand } from '../../../../../src/entry/commands';
 import { currentHost, useHost } from '../../../../../src/host/host';
 import { portableShell } from '../../../../../src/host/portableShell';
 import { innerCommandState, runWithState } from '../../../../../src/host/process/commandState';

@@ -8,7 +8,7 @@ import type { StoredCluster } from '../../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../../sim/model/topicNames';
 import { isElectionNeeded } from '../../../../../sim/rules/election';
 import { currentActivity } from '../../../../common/activity/current';
-import type { ToolRun } from '../../../../common/command/toolWatcher';
+import type { ToolRun } from '../../../../common/command/toolRuns/toolWatcher';
 import { explained, firstReason, inOneText, type Reason, reasonText } from './reason';
 
 /** Why a tool's election has changed nothing. Undefined if a leader was elected, or if an election has failed. */

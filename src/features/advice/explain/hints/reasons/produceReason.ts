@@ -1,7 +1,7 @@
 import type { Phrase } from '../../../../../base/text/phrase';
 import { isBroker } from '../../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
-import type { RequestTrace } from '../../../../common/command/requestTrace';
+import type { RequestTrace } from '../../../../common/command/toolRuns/requestTrace';
 import { unknownPartition } from '../unknownPartition';
 import { ofBroker } from './blockers';
 import { blockedAt, type Reason, reasonText } from './reason';

@@ -3,7 +3,7 @@ import type { Phrase } from '../../../../../base/text/phrase';
 import { findPartition } from '../../../../../sim/model/findPartition';
 import { hasStaleMetadata } from '../../../../../sim/model/linkedNodes';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
-import type { ToolRun } from '../../../../common/command/toolWatcher';
+import type { ToolRun } from '../../../../common/command/toolRuns/toolWatcher';
 import { keyedWrites } from '../../diagnosis/symptoms';
 import { cutsToController, firstOf, ofBroker, ofController, slowLinks } from './blockers';
 import { bootstrapReason } from './bootstrapReason';

@@ -6,7 +6,7 @@ import type { Partition, Topic } from '../../../../../sim/model/cluster';
 import { findPartition } from '../../../../../sim/model/findPartition';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
 import { isInternalTopic, offsetsTopic } from '../../../../../sim/model/topicNames';
-import { suggestedServer } from '../../../../common/command/suggestedServer';
+import { suggestedServer } from '../../../../common/command/hints/suggestedServer';
 import { nameList } from '../../../../views/status/effects';
 import { shownGroups } from '../../../../views/status/groups';
 import { offsetProblems } from '../../../../views/status/offsetProblems';

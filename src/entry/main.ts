@@ -1,0 +1,52 @@
+import { basename, dirname } from 'node:path';
+import { ownOptionHelp } from '../cli/readOwnCall';
+import { withGitBashPathsRestored } from '../features/common/commandsOnPath/gitBashPaths';
+import { withCommasRestored } from '../features/common/commandsOnPath/powerShellLists';
+import { type Api, createTestCluster } from '../features/waysIn/api/testCluster';
+import { useHost } from '../host/host';
+import { nodeHost } from '../host/node/nodeHost';
+import { programSupport } from '../host/node/shell/programSupport';
+import { processStreams } from '../host/node/terminal/processStreams';
+import { toolOptionHelp } from '../kafka/tools/readToolCall';
+import { clusterHomeOfTool } from '../storage/locations/kafkaHome';
+import { answerCall, runAsProgram, runCaptured } from './commands';
+
+/** The entry point. The name of the started file selects the tool. That file is a launcher or a link to one. */
+export function main(): void {
+  useHost(nodeHost(dirname(__dirname)));
+  const name = basename(process.argv[1] ?? '').replace(/\.(?:c?js|sh|bat)$/, '');
+  const clusterHome = process.env.KAFKA_LAB_HOME ? undefined : clusterHomeOfTool(process.argv[1] ?? '');
+  if (clusterHome !== undefined) process.env.KAFKA_LAB_HOME = clusterHome;
+  const typed = process.argv.slice(2);
+  const words = process.env.MSYSTEM ? withGitBashPathsRestored(typed) : typed;
+  const helpOf = (option: string) => toolOptionHelp(name, option) ?? ownOptionHelp(words, option);
+  const argv = process.platform === 'win32' ? withCommasRestored(words, helpOf) : words;
+  const language = process.env.KAFKA_LAB_TEST_LANGUAGE;
+  runAsProgram(name, argv, language ? { ...processStreams, language } : processStreams).then(endProcess);
+}
+
+/**
+ * Since Node 24, `process.exit` can wait for ever for a compiler thread of V8 that needs a garbage collection.
+ * A process that runs out of work stops these threads first. In earlier versions, that way is the one that can hang.
+ */
+function endProcess(exitCode: number): void {
+  if (Number.parseInt(process.versions.node, 10) < 24) process.exit(exitCode);
+  process.exitCode = exitCode;
+  // An open socket or input must not keep the process alive.
+  setTimeout(() => process.exit(), 10).unref();
+}
+
+/** The entry point for a program that imports kafka-lab. src/features/waysIn/api/entry calls it. */
+export function loadApi(): Api {
+  useHost(nodeHost(dirname(__dirname)));
+  return {
+    createTestCluster: (options, warn) =>
+      createTestCluster({ runCaptured, runAsProgram, programs: programSupport }, options, warn),
+  };
+}
+
+/** The entry point for tests that run many commands of the built program in one process. */
+export function loadAnswerCall(): typeof answerCall {
+  useHost(nodeHost(dirname(__dirname)));
+  return answerCall;
+}

@@ -1,0 +1,72 @@
+import { toBytes } from '../base/bytes';
+import { DeadlineReached } from '../base/deadline';
+import { LimitReached } from '../base/jvm/limit';
+import { allowsTrials } from '../features/advice/explain/diagnosis/trials';
+import type { TrialPlan } from '../features/advice/slips/trialPlan';
+import { TrialOver, TrialWatcher } from '../features/common/command/toolRuns/trialWatcher';
+import { ClusterFileError } from '../host/files/fileErrors';
+import { inScratchFolder } from '../host/files/scratchFolder';
+import { fileSystem } from '../host/host';
+import { currentCommand, innerCommandState, runWithState } from '../host/process/commandState';
+import { interruptedExitCode } from '../host/process/exitCodes';
+import { capturingStreams } from '../host/terminal/streams';
+import type { ClusterView } from '../sim/model/turn';
+import { saveCluster } from '../storage/files/savedClusters';
+import { clusterFileIn, currentPaths } from '../storage/locations/clusterPaths';
+import { closeSessions, withHeldFile, withSession } from '../storage/sessions/openSessions';
+import { type OpenContext, runTool } from './runTool';
+
+/** To copy a larger file takes too long for a hint. */
+const maxCopiedBytes = 100 * 1024 * 1024;
+
+/** The cluster time after which a client gets Ctrl-C. By default, a producer has given up by then. */
+const maxClientMs = 200_000;
+
+/**
+ * Runs a tool on a copy of the cluster, with the user's files, and returns Kafka's error. Undefined if it succeeds, or
+ * if no copy can be made. The sessions of the current command stay open.
+ */
+export async function errorOnCopy(
+  plan: TrialPlan,
+  { view, undoesFirst }: { readonly view: ClusterView; readonly undoesFirst: boolean },
+  openContext: OpenContext,
+): Promise<string | undefined> {
+  const { path } = currentPaths;
+  if (!allowsTrials(view) || fileSystem().status(path).size > maxCopiedBytes) return undefined;
+  const { folder, environment } = currentCommand();
+  try {
+    return await inScratchFolder('trial', (home) => {
+      saveCluster(path, clusterFileIn(home));
+      const place = { folder, environment: { ...environment, KAFKA_LAB_HOME: home }, ownsProcess: false };
+      // With a held file, a consumer does not wait in real time for members that run only in the original.
+      return runWithState(innerCommandState(place), () =>
+        withHeldFile(currentPaths.path, () => errorOf(plan, undoesFirst, openContext).finally(closeSessions)),
+      );
+    });
+  } catch (error) {
+    if (error instanceof ClusterFileError) return undefined;
+    throw error;
+  }
+}
+
+async function errorOf(
+  { words: [name = '', ...argv], input, isClient }: TrialPlan,
+  undoesFirst: boolean,
+  openContext: OpenContext,
+): Promise<string | undefined> {
+  const streams = { ...capturingStreams(toBytes(input), () => undefined), hidesHints: true };
+  withSession(currentPaths.path, streams.output, (session) => {
+    if (undoesFirst) session.undo(1);
+    const deadline = { atMs: session.currentTimeMs + maxClientMs, signal: interruptedExitCode };
+    if (isClient) currentCommand().timeLimit = { deadline };
+  });
+  const watcher = new TrialWatcher([name, ...argv], streams, isClient);
+  try {
+    return watcher.errorAfter(await runTool(name, argv, streams, openContext, watcher));
+  } catch (error) {
+    // A limit of the simulation is no error of Kafka, and may not apply on the user's terminal.
+    const isStopped = [TrialOver, DeadlineReached, LimitReached].some((kind) => error instanceof kind);
+    if (!isStopped) throw error;
+    return watcher.errorAfter(interruptedExitCode);
+  }
+}

@@ -1,0 +1,27 @@
+import { currentCommand } from '../../../../host/process/commandState';
+import type { Streams } from '../../../../host/terminal/streams';
+import { printOwnMessage } from '../printing/ownText';
+
+/** Whether a person reads standard error and wants hints. Pipes and files get exactly what Kafka prints. */
+export function showsHints(streams: Streams): boolean {
+  return streams.isTerminal(2) && !streams.hidesHints && !currentCommand().environment.KAFKA_LAB_NO_HINTS;
+}
+
+/**
+ * Prints one note of kafka-lab's own on a terminal's standard error.
+ * @param command a line for the user to copy. It gets a line of its own
+ */
+export function printHintLine(streams: Streams, text: string, command?: string): void {
+  if (!showsHints(streams)) return;
+  if (streams.holdHint && command === undefined) {
+    streams.holdHint(text);
+    return;
+  }
+  printOwnMessage(streams, `kafka-lab: ${text}`);
+  if (command !== undefined) streams.output.printMessage(`    ${command}`);
+}
+
+/** A failed search for a hint must not change the result of the command. */
+export function ignoreFailedSearch(error: unknown): undefined {
+  if (currentCommand().environment.KAFKA_LAB_DEBUG !== undefined) throw error;
+}

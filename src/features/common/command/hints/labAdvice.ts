@@ -1,0 +1,25 @@
+import { type Message, type Phrase, phraseOf } from '../../../../base/text/phrase';
+import { ClusterFileError } from '../../../../host/files/fileErrors';
+import { basename, dirname } from '../../../../host/paths';
+import { labsFolderName } from '../../../../storage/locations/clusterPaths';
+import { currentActivity } from '../../activity/current';
+
+/** Adapts a message for a terminal. A new cluster would end a lab, but the lab can restore that of its step. */
+export function withLabAdvice(message: string): string {
+  return message.replace(/kafka-lab init --force(?: --empty| --(?:profile|compose) [\w.-]+)*/, (command) =>
+    currentActivity().canReset ? 'kafka-lab lab reset' : command,
+  );
+}
+
+/** The advice for a damaged copy of the cluster that belongs to the present lab, round or drill. */
+export function repairInLesson(path: string): Message | undefined {
+  const { clusterId, repairOf } = currentActivity();
+  const folder = dirname(path);
+  return basename(folder) === clusterId && basename(dirname(folder)) === labsFolderName ? repairOf?.(path) : undefined;
+}
+
+/** The message of an error after which a prompt goes on. */
+export function phraseInLesson(error: unknown): Phrase {
+  const path = error instanceof ClusterFileError ? error.damagedPath : undefined;
+  return (path === undefined ? undefined : repairInLesson(path)) ?? phraseOf(error);
+}

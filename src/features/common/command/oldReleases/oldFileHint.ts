@@ -1,0 +1,15 @@
+import { currentCommand } from '../../../../host/process/commandState';
+import type { Streams } from '../../../../host/terminal/streams';
+import { printHintLine } from '../hints/hint';
+import { terminalTranslator } from '../language';
+
+/** Says on a terminal that a migration has removed something, and where the old file is. */
+export function reportOldFile(streams: Streams): void {
+  const command = currentCommand();
+  const text = terminalTranslator(streams)([
+    'converting this cluster hid values that may be passwords. A snapshot keeps the old file with them: {0}',
+    command.keptOldFile!,
+  ]);
+  command.keptOldFile = undefined;
+  printHintLine(streams, text);
+}

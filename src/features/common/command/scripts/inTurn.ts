@@ -1,0 +1,35 @@
+import { type RealTimeCause, realTimeNote } from '../../../../base/text/realTimeNote';
+import type { BashScript } from '../../../../host/interfaces/processes';
+import { currentCommand } from '../../../../host/process/commandState';
+import { scriptClockCommand } from '../../../../host/process/scriptClock';
+import type { Streams } from '../../../../host/terminal/streams';
+import { shellClocks } from './shellClock';
+
+/** Runs a command of a script in a real shell: after the earlier jobs, and before the jobs that it wakes. */
+export async function runInTurn(
+  script: BashScript,
+  [first, program]: readonly string[],
+  { output, language }: Streams,
+  run: () => Promise<number>,
+): Promise<number> {
+  const command = currentCommand();
+  const isClockProgram = first === scriptClockCommand;
+  if (command.isInTurn || (isClockProgram && program !== 'sleep')) return run();
+  const printNote = (cause: RealTimeCause) => {
+    output.printMessage(realTimeNote(language, cause));
+    output.flush();
+  };
+  const letJobsWork = async (state: 'starting' | 'ending') => {
+    const hasWaited = await script.letJobsWork(state);
+    const leftCause = script.takeNote();
+    if (leftCause) printNote(leftCause);
+    if (hasWaited) return;
+    printNote('busy-job');
+    script.leaveNote('busy-job');
+  };
+  if (!isClockProgram && shellClocks.user(output)) await letJobsWork('starting');
+  command.isInTurn = true;
+  const exitCode = await run().finally(() => (command.isInTurn = false));
+  await letJobsWork('ending');
+  return exitCode;
+}
