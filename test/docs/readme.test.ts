@@ -17,7 +17,7 @@ test.each(['README.md', 'README.ko.md'])('the first 30 lines of %s start the pro
   expect(firstScreen.join('\n')).toMatch(/site\.png.*Node 20.*broker stop 1.*--describe.*Leader: 2/s);
   expect(firstScreen.join('\n')).not.toMatch(/elr|kraft/i);
   const tour = page === 'README.md' ? 'npm start' : 'npm start -- --lang ko';
-  expect(firstScreen).toEqual(expect.arrayContaining([`    npm ci && ${tour}`, '    npm ci && npm test']));
+  expect(firstScreen).toEqual(expect.arrayContaining(['    npm ci', `    ${tour}`, '    npm test']));
   expect(Object.keys(scripts)).toEqual(expect.arrayContaining(['start', 'test']));
 });
 
