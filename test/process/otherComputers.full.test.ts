@@ -1,7 +1,9 @@
+import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { afterEach, expect, onTestFinished, test } from 'vitest';
+import { processesFromPs } from '../../src/host/node/processList';
 import { spawnSync } from '../childProcess.mjs';
 import { canRunWithoutRights, isRoot, projectFolder, Sandbox } from './sandbox';
 
@@ -53,4 +55,11 @@ test.skipIf(!isRoot || !canRunWithoutRights())('a user needs no passwd entry and
     encoding: 'utf8',
   });
   expect(answer).toMatchObject({ stderr: '', status: 0 });
+});
+
+test.skipIf(!existsSync('/bin/ps'))("without /proc, another command's ps is no work of the script", () => {
+  const [ps, job] = ['/bin/ps -Aww', 'job'].map((argv0) => spawn('sleep', ['60'], { argv0 }));
+  onTestFinished(() => void [ps, job].map((each) => each.kill()));
+  const ids = processesFromPs().map(({ id }) => id);
+  expect([ids.includes(ps.pid), ids.includes(job.pid)]).toEqual([false, true]);
 });
