@@ -81,6 +81,7 @@ export function repairLab(context: CliContext, { path: file, lab }: LabFile, lan
   const folder = new LabFolder(context.home, id);
   const stored = progressFileIn(folder.path);
   if (!stored.state && !stored.isDamaged) return;
+  if (stored.isDamaged) folder.requireNoUserFilesToOverwrite();
   const refusal = (path: string) =>
     new ClusterFileError(['{0} is damaged. Repair it, or begin again: kafka-lab lab start {1} --again', path, id]);
   for (const path of damagedTexts(folder, () => file)) {
