@@ -588,7 +588,7 @@ describe('the folders of src', () => {
       { path: 'base/deadFile.ts', text: 'export type Dead = 1;' },
       // Many other files contain the word "cluster", but they do not import it from here.
       { path: 'base/deadExport.ts', text: 'export const used = 1;\nexport const cluster = 2;' },
-      { path: 'main.ts', text: "import { used } from './base/deadExport';" },
+      { path: 'entry/main.ts', text: "import { used } from '../base/deadExport';" },
     ];
     expect(deadCode([...files, ...madeUp])).toEqual(['base/deadFile.ts', 'base/deadExport.ts cluster']);
   });

@@ -1,10 +1,9 @@
-import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { afterEach, expect, onTestFinished, test } from 'vitest';
 import { processesFromPs } from '../../src/host/node/processList';
-import { spawnSync } from '../childProcess.mjs';
+import { spawn, spawnSync } from '../childProcess.mjs';
 import { canRunWithoutRights, isRoot, projectFolder, Sandbox } from './sandbox';
 
 const sandbox = new Sandbox();
