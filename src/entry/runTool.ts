@@ -1,4 +1,5 @@
 import { LimitReached } from '../base/jvm/limit';
+import type { Translator } from '../base/text/phrase';
 import { english } from '../base/text/phrase';
 import { pause, terminalColumns, withProgress } from '../features/common/command/commandStreams';
 import type { CliContext } from '../features/common/command/context';
@@ -54,7 +55,7 @@ export async function runTool(
     output.write(stream, text + end);
   };
   const { profile } = session.view;
-  const translate = terminalTranslator(streams);
+  const translate: Translator = (phrase) => terminalTranslator(streams)(phrase);
   const missingReason = missingToolMessage(name, profile);
   if (!tool || missingReason !== undefined) {
     output.printMessage(translate(missingReason ?? `${name} is not simulated`));

@@ -36,6 +36,11 @@ export const distantTests: Readonly<Record<string, readonly string[]>> = {
 /** The nearest tests of the sources that have no folder in `test`. Both sides are beginnings of paths. */
 export const testsWithoutFolder: Readonly<Record<string, readonly string[]>> = {
   'src/features/common/activity/': ['test/features/course/learn/', 'test/features/waysIn/shell/'],
+  'src/features/common/obstacles/': [
+    'test/features/common/checks/',
+    'test/features/advice/explain/scenarios',
+    'test/features/advice/rehearse/',
+  ],
   'src/features/common/harm/': ['test/features/course/labs/harm', 'test/features/common/checks/interruptions'],
   'src/features/course/drillLinks': ['test/features/course/share/', 'test/features/course/share/open'],
   'src/features/course/tour/': ['test/process/tour', 'test/docs/readme'],

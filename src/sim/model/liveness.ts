@@ -94,3 +94,13 @@ export function collectLaggingFollowers(
   if (leader === noLeader || isr.length === replicas.length) return;
   for (const id of replicas) if (alive.has(id) && !isr.includes(id)) turn.brokersToCatchUp.add(id);
 }
+
+/** Each search for timers asks for the voters, and nearly always with the same text. */
+let lastVoterList: { readonly text: string | undefined; readonly ids: readonly number[] | undefined } | undefined;
+
+/** The ids in controller.quorum.voters. Undefined if it has none. */
+export function listedVoterIds(properties: ClusterNode['properties']): readonly number[] | undefined {
+  const text = properties['controller.quorum.voters'];
+  if (lastVoterList?.text !== text) lastVoterList = { text, ids: text?.match(/\d+(?=@)/g)?.map(Number) };
+  return lastVoterList?.ids;
+}

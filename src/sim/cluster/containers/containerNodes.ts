@@ -12,14 +12,13 @@ import {
   projectOf,
 } from '../../model/containers';
 import { controllerListener, externalListener, listenersIn } from '../../model/listeners';
-import { isController } from '../../model/liveness';
+import { isController, listedVoterIds } from '../../model/liveness';
 import { metadataDirOf } from '../../model/logDirs';
 import { withOldAddresses } from '../../model/oldAddresses';
 import type { NodeDescription } from '../../model/storage';
 import type { ClusterView, Turn } from '../../model/turn';
 import { checkNodeFile, configuredId, listedVoters, roleIn } from '../configs/checkNodeFile';
 import { blamedSettings } from '../configs/configFailure';
-import { listedVoterIds } from '../kraft/voterList';
 import { ownerProblem } from '../metaProperties';
 import { fillPlaceholders, firstBrokerPort, firstControllerPort, newDirectoryId } from '../newNodes';
 import { catalogOf } from '../nodeConfigs';

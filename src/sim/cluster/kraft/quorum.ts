@@ -2,14 +2,14 @@ import { hasOldEffect } from '../../../base/oldEffects';
 import type { DueCause } from '../../model/causes';
 import { type ActiveController, type ClusterNode, noLeader } from '../../model/cluster';
 import { isLinked } from '../../model/linkedNodes';
-import { hasProcess, isController } from '../../model/liveness';
+import { hasProcess, isController, listedVoterIds } from '../../model/liveness';
 import type { VotersRecord } from '../../model/records';
 import type { QuorumVoter } from '../../model/storage';
 import type { ClusterView, QuorumControl, Turn } from '../../model/turn';
 import { writeBootstrapRecords } from './bootstrap';
 import { unstoredRecordCount } from './metadataLog';
 import { checkQuorumTimeoutMs, fetchTimeoutConfig, fetchTimeoutMs } from './quorumTimeouts';
-import { lacksVoterList, listedVoterIds } from './voterList';
+import { lacksVoterList } from './voterList';
 
 /** The cause that the history stores for an election after the quorum has lost its leader. */
 export function electionCause(view: ClusterView): DueCause {
@@ -270,7 +270,9 @@ function isRunning(node: ClusterNode): boolean {
 }
 
 function isCandidate(view: ClusterView, voter: ClusterNode): boolean {
-  return isRunning(voter) && !lacksVoterList(view, voter);
+  // Every command asks this, and most need not load voterList.
+  const hasBootstrapServers = voter.properties['controller.quorum.bootstrap.servers'] !== undefined;
+  return isRunning(voter) && !(hasBootstrapServers && lacksVoterList(view, voter));
 }
 
 /** Whether more than half of the voters run and can fetch from `leaderId`. The leader counts too. */

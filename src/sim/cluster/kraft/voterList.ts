@@ -7,21 +7,11 @@ import type { Message } from '../../../base/text/phrase';
 import type { ClusterNode } from '../../model/cluster';
 import { projectOf } from '../../model/containers';
 import type { StartFailure } from '../../model/failedActions';
-import { isBroker } from '../../model/liveness';
+import { isBroker, listedVoterIds } from '../../model/liveness';
 import type { ClusterView } from '../../model/turn';
 import { roleIn } from '../configs/checkNodeFile';
 
 type Properties = ClusterNode['properties'];
-
-/** Each search for timers asks for the voters, and nearly always with the same text. */
-let lastVoterList: { readonly text: string | undefined; readonly ids: readonly number[] | undefined } | undefined;
-
-/** The ids in controller.quorum.voters. Undefined if it has none. */
-export function listedVoterIds(properties: Properties): readonly number[] | undefined {
-  const text = properties['controller.quorum.voters'];
-  if (lastVoterList?.text !== text) lastVoterList = { text, ids: text?.match(/\d+(?=@)/g)?.map(Number) };
-  return lastVoterList?.ids;
-}
 
 /** Whether a node of a static quorum has bootstrap servers in place of the voters. */
 export function lacksVoterList(view: ClusterView, { properties }: Pick<ClusterNode, 'properties'>): boolean {
