@@ -14,17 +14,16 @@ import type { ChangeCounts } from './writer';
 /**
  * The one-line message for a command that failed. It also says what the command had committed before the error. With
  * `isDebugging`, the stack trace of an internal error follows.
- * @param repairOf a better message for a damaged file, if there is one
+ * @param phraseOfFileError a lesson has its own advice for a damaged file
  */
 export function failureText(
   error: unknown,
   sessions: readonly ClusterSession[],
   isDebugging: boolean,
-  repairOf: (path: string) => Message | undefined = () => undefined,
+  phraseOfFileError: (error: Error) => Phrase = phraseOf,
 ): readonly Phrase[] {
   const keptChanges = committedText(sessions.map(({ committed }) => committed));
-  const found = reasonOf(error, sessions);
-  const reason = found instanceof ClusterFileError ? messageOf(found, repairOf) : found;
+  const reason = reasonOf(error, sessions, phraseOfFileError);
   // If nothing was committed, the message says so only for a full disk and for a bug.
   if (reason !== undefined)
     return [
@@ -41,23 +40,20 @@ export function failureText(
 
 const unchanged: Message = ['nothing was changed'];
 
-function messageOf(
-  { phrase, damagedPath }: ClusterFileError,
-  repairOf: (path: string) => Message | undefined,
-): Message {
-  return (damagedPath === undefined ? undefined : repairOf(damagedPath)) ?? phrase;
-}
-
 /** The reason: a limit of the simulation, a file error, or a damaged cluster. Undefined for a bug in kafka-lab. */
-function reasonOf(error: unknown, sessions: readonly ClusterSession[]): Phrase | ClusterFileError | undefined {
+function reasonOf(
+  error: unknown,
+  sessions: readonly ClusterSession[],
+  phraseOfFileError: (error: Error) => Phrase,
+): Phrase | undefined {
   if (error instanceof LimitReached) return ['{0}: {1}', 'kafka-lab', phraseOf(error)];
   if (error instanceof NoClusterError) return withRecentFolders(error.phrase);
-  if (error instanceof ClusterFileError) return error;
+  if (error instanceof ClusterFileError) return phraseOfFileError(error);
   for (const session of sessions) {
     const transient = asTransientError(error, session);
     if (transient) return transient.phrase;
     const damage = session.view.audit.isDamaged() ? session.store.damagedError() : undefined;
-    if (damage !== undefined) return damage instanceof ClusterFileError ? damage : phraseOf(damage);
+    if (damage !== undefined) return phraseOfFileError(damage);
   }
   return fileTroubleOf(error);
 }

@@ -7,7 +7,7 @@ import { BrokenPipeError } from '../../../host/terminal/output';
 import { InputInterrupted, type Streams } from '../../../host/terminal/streams';
 import { failureText } from '../../../storage/sessions/failureText';
 import { openSessions } from '../../../storage/sessions/openSessions';
-import { repairInLesson, withLabAdvice } from './hints/labAdvice';
+import { phraseInLesson, withLabAdvice } from './hints/labAdvice';
 import { withWayBack } from './hints/noCluster';
 import { terminalTranslator } from './language';
 import { printOwnMessage } from './printing/ownText';
@@ -25,7 +25,7 @@ export function reportFailure(error: unknown, streams: Streams, translate: Trans
     return 1;
   }
   const isDebugging = currentCommand().environment.KAFKA_LAB_DEBUG !== undefined;
-  for (const line of failureText(error, openSessions(), isDebugging, repairInLesson))
+  for (const line of failureText(error, openSessions(), isDebugging, phraseInLesson))
     printOwnMessage(streams, isTerminal(2) ? withLabAdvice(translate(line)) : translate(line));
   return 1;
 }

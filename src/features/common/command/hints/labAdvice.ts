@@ -12,13 +12,13 @@ export function withLabAdvice(message: string): string {
 }
 
 /** The advice for a damaged copy of the cluster that belongs to the present lab, round or drill. */
-export function repairInLesson(path: string): Message | undefined {
+function repairInLesson(path: string): Message | undefined {
   const { clusterId, repairOf } = currentActivity();
   const folder = dirname(path);
   return basename(folder) === clusterId && basename(dirname(folder)) === labsFolderName ? repairOf?.(path) : undefined;
 }
 
-/** The message of an error after which a prompt goes on. */
+/** The message of an error, with the lesson's own repair if its cluster is damaged. */
 export function phraseInLesson(error: unknown): Phrase {
   const path = error instanceof ClusterFileError ? error.damagedPath : undefined;
   return (path === undefined ? undefined : repairInLesson(path)) ?? phraseOf(error);
