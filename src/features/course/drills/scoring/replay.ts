@@ -128,6 +128,7 @@ export class Stage {
   private async runOn(play: Play, moves: readonly Move[], translate: Translator): Promise<Outcome> {
     const { state } = play;
     const alertOffset = play.read((view) => view.past.nextOffset());
+    const release = play.read(releaseOf);
     const readMoment = () => play.read((view) => momentOf(view, state.applications));
     this.atAlert ??= readMoment();
     const { topicIds } = this.atAlert.condition;
@@ -142,7 +143,7 @@ export class Stage {
       if (played.changes > 0) moment = readMoment();
       const { edits, strengthens } = effectOf(before, moment);
       const writesOwnTopic = played.edits.some(({ after }) => after?.kind === 'records' && !topicIds.has(after.topic!));
-      const isSensible = writesOwnTopic || this.isSensible(move, play.read(releaseOf));
+      const isSensible = writesOwnTopic || this.isSensible(move, release);
       steps.push({ ...played, edits: [...played.edits, ...edits], strengthens, isSensible });
     }
     play.pass(recoveryMs, 2);
