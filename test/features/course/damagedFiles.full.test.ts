@@ -17,7 +17,7 @@ const lab = (words) => `kafka-lab ${words}`;
 
 /**
  * `uses` touch every file. `isBack` tells that the learner is where they were. `keepsWork` are the files whose repair
- * must keep the topic that the learner has created.
+ * must keep the topic that the learner has created. `only` selects the files that no other lesson here tests.
  */
 const lessons = {
   lab: {
@@ -43,6 +43,20 @@ const lessons = {
     start: [lab('exam start example')],
     uses: [lab('exam')],
     isBack: [lab('exam'), 'task 1 of'],
+  },
+  'drill in an exam': {
+    start: [lab('exam start example'), ...Array(3).fill(lab('exam next --skip')), lab('broker list')],
+    uses: [lab('exam'), lab('broker list')],
+    isBack: [lab('exam'), 'task 4 of'],
+    only: /cluster\.db|running\.json/,
+  },
+  'lab without kafka-lab': {
+    start: [lab('lab start 45'), lab('lab skip'), `${topics} --create --topic mine`],
+    uses: [lab('lab status'), `${topics} --list`],
+    later: [lab('lab reset'), lab('lab back'), lab('lab skip')],
+    isBack: [lab('lab status'), '(step 2 of 5)'],
+    keepsWork: ['step-1.json', 'step-2.json'],
+    only: /step-\d\.json/,
   },
 };
 
@@ -92,12 +106,12 @@ async function followAdvice(type, lines, path) {
 const cases = Object.keys(lessons).flatMap((lesson) => Object.keys(ways).map((way) => [lesson, way]));
 
 test.each(cases)('each damaged file of a %s is named and kept, and the advice works by %s', async (name, way) => {
-  const { start, uses, later = [], isBack, keepsWork = [] } = lessons[name];
+  const { start, uses, later = [], isBack, keepsWork = [], only = /./ } = lessons[name];
   const { type, home } = await ways[way]();
   for (const line of start) await type(line);
   const intact = `${home}.intact`;
   cpSync(home, intact, { recursive: true });
-  const files = filesIn(intact);
+  const files = filesIn(intact).filter((file) => only.test(file));
   expect(files.length).toBeGreaterThan(0);
   for (const file of files) {
     for (const [kind, damage] of Object.entries(damages)) {
@@ -118,4 +132,19 @@ test.each(cases)('each damaged file of a %s is named and kept, and the advice wo
       expect.soft(oneLine(await type(isBack[0])), what).toMatch(isBack[1]);
     }
   }
+});
+
+// The learner edits these files, so kafka-lab cannot tell damage from work.
+test.each(Object.keys(damages))("lab reset restores an operator's files that are %s", async (kind) => {
+  const { type, home } = await ways['a command']();
+  await type(lab('lab start 45'));
+  const folder = join(home, 'labs', 'rolling-restart', 'files');
+  const texts = () =>
+    Object.fromEntries(filesIn(folder).map((name) => [name, readFileSync(join(folder, name), 'utf8')]));
+  const intact = texts();
+  expect(Object.keys(intact)).toEqual(expect.arrayContaining(['broker-1.properties', 'logs/broker-1/server.log']));
+  for (const [name, text] of Object.entries(intact))
+    writeFileSync(join(folder, name), damages[kind](Buffer.from(text)));
+  await type(lab('lab reset'));
+  expect(texts()).toEqual(intact);
 });
