@@ -5,10 +5,8 @@ import { isLong, printFigure } from '../long';
 import { seed } from '../seed';
 import { newTally, searchLab } from './labHarm/search';
 
-const runSeed = seed ?? Date.now() % 1_000_000;
-
 function chooserFor(lab: number): (count: number) => number {
-  const numbers = fc.sample(fc.noBias(fc.nat()), { seed: runSeed + lab, numRuns: 2000 });
+  const numbers = fc.sample(fc.noBias(fc.nat()), { seed: seed + lab, numRuns: 2000 });
   return (count) => numbers.pop() % count;
 }
 
@@ -36,7 +34,7 @@ const labs = originals
   .filter((lab) => isLong || [1, 6, 7, 9, 19, 21].includes(lab));
 
 test.each(labs)(
-  `lab %i passes no harmful way, and every harmless one (seed ${runSeed})`,
+  `lab %i passes no harmful way, and every harmless one (seed ${seed})`,
   { timeout: 1_800_000 },
   async (lab) => {
     const choose = chooserFor(lab);
