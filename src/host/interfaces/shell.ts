@@ -135,6 +135,8 @@ export interface ShellClock {
   readonly realWaitMs?: number;
   /** The words of the command that moves the clock. Undefined if `sleep` does not move it. */
   readonly advance?: (ms: number) => readonly string[];
+  /** Why the cluster's clock cannot be read. `nowMs` is then the computer's time. */
+  readonly failure?: string;
 }
 
 export interface ShellTools {
@@ -147,7 +149,7 @@ export interface ShellTools {
   readonly run: (call: StubCall, streams: Streams) => Promise<number>;
   /** Only a shell that contains `ls`, `cat` and `rm` can show the disks. `output` gets the cluster's notices. */
   readonly disks?: (output: Output) => ShellDisks;
-  /** The cluster's clock, if the shell should use it instead of the computer's. */
+  /** The cluster's clock, if the shell should use it instead of the computer's. @throws DiskFullError */
   readonly clock?: (output: Output) => ShellClock | undefined;
   /** Whether `run` handles the `dockerNames`. Otherwise they are the computer's programs, so a true must stay true. */
   readonly simulatesDocker?: (output: Output) => boolean;

@@ -7,3 +7,6 @@ export const interruptedExitCode = signalExitCodes.SIGINT;
 export const notFoundExitCode = 127;
 /** The exit code of a shell for a file that it cannot run. */
 export const cannotExecuteExitCode = 126;
+
+/** GNU's `timeout` ends with it if it fails itself. */
+export const timeoutFailedExitCode = 125;

@@ -13,11 +13,18 @@ export function clockOf({ state }: Context): ShellClock {
   return state.system.time.clock(state);
 }
 
-/** The wait of `sleep`. @throws Signalled */
+/** Like `clockOf`, for a command whose result is the time. @throws CommandError if the cluster's disk is full */
+export function requireClock(context: Context, exitCode?: number): ShellClock {
+  const clock = clockOf(context);
+  if (clock.failure !== undefined) throw new CommandError(clock.failure, exitCode);
+  return clock;
+}
+
+/** The wait of `sleep`. @throws Signalled, CommandError */
 export async function sleepFor(context: Context, ms: number): Promise<void> {
   const { state, task } = context;
   const { time } = state.system;
-  const { advance, realWaitMs, isLive, takesTurns } = clockOf(context);
+  const { advance, realWaitMs, isLive, takesTurns } = requireClock(context);
   const output = context.channels.get(1)?.sink;
   if (takesTurns && output instanceof Pipe) output.isPaced = true;
   if (!time.isSimulated && !(advance && (Number.isFinite(ms) || firstLimit(context))))

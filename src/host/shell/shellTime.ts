@@ -1,3 +1,4 @@
+import { DiskFullError } from '../files/fileErrors';
 import type { ShellClock } from '../interfaces/shell';
 import { currentCommand, runWithState } from '../process/commandState';
 import { stopwatchMs, wallClock } from '../process/wallClock';
@@ -30,9 +31,15 @@ export class ShellTime {
   clock({ folder, variables }: Place): ShellClock {
     const place = `${folder}\0${variables.get('KAFKA_LAB_HOME')}`;
     if (this.cached?.place === place) return this.cached.clock;
-    const clock = runWithState({ ...currentCommand(), folder, environment: variables.environment() }, this.readClock);
-    if (clock && this.isSimulated && !clock.isLive) this.cached = { place, clock };
-    return clock ?? { nowMs: wallClock() };
+    try {
+      const clock = runWithState({ ...currentCommand(), folder, environment: variables.environment() }, this.readClock);
+      if (clock && this.isSimulated && !clock.isLive) this.cached = { place, clock };
+      return clock ?? { nowMs: wallClock() };
+    } catch (error) {
+      if (!(error instanceof DiskFullError)) throw error;
+      // The shell must go on, so that the user can make room.
+      return { nowMs: wallClock(), failure: error.message };
+    }
   }
 
   /** A tool may have moved the clock. */

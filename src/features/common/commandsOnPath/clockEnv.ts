@@ -9,7 +9,7 @@ import { requireInstalledTool } from '../command/installedTool';
 import { localized } from '../command/language';
 import { printCode } from '../command/printing/output';
 import { bashScriptAround } from '../command/scripts/bashScript';
-import { shellClocks } from '../command/scripts/shellClock';
+import { scriptClockIfReadable } from '../command/scripts/shellClock';
 import { putFirstInSh } from './env';
 import { launcherOf, linkFolder } from './links';
 import { ProgramEnvironment } from './programEnvironment';
@@ -53,7 +53,7 @@ export function printClockVariables(context: CliContext, shellId: number): void 
     printCode(context, putFirstInSh(shellQuote(`${writeCommands(shellId)}:${linkFolder(context)}`)));
   } else if (outer !== folders[0]) printCode(context, putFirstInSh(shellQuote(outer)));
   printCode(context, `export ${homeVariable}=${shellQuote(home)}`);
-  const zone = shellClocks.user(context.streams.output)?.timeZone;
+  const zone = scriptClockIfReadable(context.streams.output)?.timeZone;
   if (zone) printCode(context, `export TZ=${shellQuote(zone)}`);
   // Without TZ, `date` shows the zone of the cluster that the script will create.
   else if (!fileSystem().exists(context.path)) printCode(context, 'unset TZ');

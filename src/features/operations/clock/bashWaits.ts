@@ -9,7 +9,7 @@ import { parseTimeout } from '../../../host/shell/commands/timeoutCall';
 import type { Streams } from '../../../host/terminal/streams';
 import { currentPaths } from '../../../storage/locations/clusterPaths';
 import { bashScriptAround, bashTimeoutAround } from '../../common/command/scripts/bashScript';
-import { clockOfProgram, shellClocks } from '../../common/command/scripts/shellClock';
+import { scriptClockIfReadable, shellClocks } from '../../common/command/scripts/shellClock';
 
 /** A call of our `sleep` or `timeout` program in a real bash. */
 interface WaitCall {
@@ -72,7 +72,7 @@ export async function runTimeout(call: WaitCall): Promise<number> {
     output.write(stream, text);
     output.flush();
   };
-  const clock = clockOfProgram(output);
+  const clock = shellClocks.user(output);
   const script = bashScriptAround();
   const timeout = unlessFailed(() => parseTimeout(call.args));
   if (!clock || !script || !timeout) {
@@ -85,7 +85,7 @@ export async function runTimeout(call: WaitCall): Promise<number> {
     clusterPath: currentPaths.path,
     deadlines: timeout.signals.map(({ afterMs, signal }) => ({ atMs: clock.nowMs + afterMs, signal })),
     sparesChildren: timeout.sparesChildren,
-    nowMs: () => (shellClocks.user(output) ?? clock).nowMs,
+    nowMs: () => (scriptClockIfReadable(output) ?? clock).nowMs,
     startCommand: () => print(1, `${ownId} ${call.args.length - timeout.words.length}\n`),
     moveClockTo: async (atMs, isOverdue) => void (await moveClockTo(call, atMs, isOverdue)),
     onSignal: (signal) => print(2, timeout.reportOf(signal)),
@@ -103,7 +103,7 @@ async function moveClockTo(
 ): Promise<number> {
   // Only a sleep has a length. The watcher of a `timeout` must go on to send its signal.
   const isSleep = Number.isFinite(maxMs);
-  const clock = isSleep ? clockOfProgram(streams.output) : shellClocks.user(streams.output);
+  const clock = isSleep ? shellClocks.user(streams.output) : scriptClockIfReadable(streams.output);
   const restMs = Math.min(maxMs, untilMs - (clock?.nowMs ?? untilMs));
   if (restMs < 0 && isSleep) streams.output.printMessage(passedSleepNote(streams.language, -restMs));
   if (!clock?.advance || restMs <= 0) return 0;

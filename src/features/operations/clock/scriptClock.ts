@@ -1,6 +1,6 @@
 import { realProgramCodes } from '../../../host/process/scriptClock';
 import type { Streams } from '../../../host/terminal/streams';
-import { clockOfProgram } from '../../common/command/scripts/shellClock';
+import { shellClocks } from '../../common/command/scripts/shellClock';
 import { runSleep, runTimeout } from './bashWaits';
 import { runDate } from './scriptDate';
 
@@ -15,7 +15,7 @@ export async function runClockProgram(
 ): Promise<number> {
   const call = { parentId: Number(id), args, streams, runKafkaLab };
   if (name === 'timeout') return runTimeout(call);
-  const clock = clockOfProgram(streams.output);
+  const clock = shellClocks.user(streams.output);
   if (!clock?.advance) return realProgramCodes.otherClock;
   if (args.includes('--help') || args.includes('--version')) return realProgramCodes.onlyThisCall;
   if (name === 'date') return runDate(clock, args, streams);

@@ -13,7 +13,7 @@ import type { Streams } from '../../../host/terminal/streams';
 import { homeFolderName } from '../../../storage/locations/clusterPaths';
 import { useKeptFile } from '../../../storage/sessions/openSessions';
 import { KeptFile } from '../../../storage/store/sqliteStore';
-import { shellClocks } from '../../common/command/scripts/shellClock';
+import { scriptClockIfReadable } from '../../common/command/scripts/shellClock';
 import { ProgramEnvironment } from '../../common/commandsOnPath/programEnvironment';
 import { clusterKind } from '../../operations/docker/clusterKind';
 import {
@@ -141,7 +141,7 @@ class TestCluster implements ClusterMethods {
       const folder = join(this.folder, 'commands');
       this.programs ??= new ProgramEnvironment(folder, this.support.programs, variables, this.ownVariables);
       if (!this.isRunning) this.prepareForPrograms();
-      const TZ = runWithState(this.commandState(), () => shellClocks.user(new Output(() => undefined)))?.timeZone;
+      const TZ = runWithState(this.commandState(), () => scriptClockIfReadable(new Output(() => undefined)))?.timeZone;
       return { ...this.programs.addedTo(callers), ...(TZ && { TZ }) };
     } catch (error) {
       throw translated(error, this.language);

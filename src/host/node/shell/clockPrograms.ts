@@ -4,7 +4,7 @@ import { shellQuote } from '../../../base/text/shell';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { useAndClose } from '../../../base/useAndClose';
 import type { BashScript } from '../../interfaces/processes';
-import { interruptedExitCode, notFoundExitCode } from '../../process/exitCodes';
+import { interruptedExitCode, notFoundExitCode, timeoutFailedExitCode } from '../../process/exitCodes';
 import { realProgramCodes, scriptClockCommand, timeoutsVariable } from '../../process/scriptClock';
 import { removeIfExists } from '../removal';
 import { isCallOfBats } from './batsCalls';
@@ -20,8 +20,6 @@ import { TurnQueue } from './turnQueue';
 const folderName = '.kafka-lab-clock';
 /** This file names a working directory and a KAFKA_LAB_HOME without a script clock. It saves the start of Node. */
 const otherClockName = 'other-clock';
-/** GNU's `timeout` ends with it if it fails itself. */
-const timeoutFailedExitCode = 125;
 
 /**
  * Puts `sleep`, `date` and `timeout` into a folder of the PATH. Without a script clock, they become the computer's.

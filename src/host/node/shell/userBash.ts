@@ -29,7 +29,7 @@ export async function runBashScript(script: Script, tools: ShellTools): Promise<
       BASH_ENV ? `BASH_ENV=${shellQuote(BASH_ENV)}; [ ! -r "$BASH_ENV" ] || . "$BASH_ENV"` : 'unset BASH_ENV',
       ...(usesCompose ? [dockerSetUp(server)] : []),
     ];
-    const TZ = tools.clock?.(tools.streams.output)?.timeZone ?? process.env.TZ;
+    const TZ = unlessFailed(() => tools.clock?.(tools.streams.output))?.timeZone ?? process.env.TZ;
     const setUpFile = join(server.folder, 'set-up');
     writeFileSync(setUpFile, setUp.join('\n'));
     return waitAndForwardSignals(() =>

@@ -1,4 +1,5 @@
-import { clockOf, waitForLimit } from '../clock';
+import { timeoutFailedExitCode } from '../../process/exitCodes';
+import { requireClock, waitForLimit } from '../clock';
 import { type Command, printError } from '../context';
 import { exitCodeOfSignal } from '../jobs';
 import { runToEnd, shellsIn, subshellOf } from '../subshell';
@@ -10,7 +11,7 @@ export const timeout: Command = async (context, args) => {
   const { state, task } = context;
   const { time } = state.system;
   const call = parseTimeout(args);
-  const usesClock = time.isSimulated || clockOf(context).advance !== undefined;
+  const usesClock = requireClock(context, timeoutFailedExitCode).advance !== undefined || time.isSimulated;
   const startMs = usesClock ? time.scriptMs(state) : performance.now();
   const pending = call.signals.map(({ afterMs, signal }) => ({
     untilMs: startMs + afterMs,

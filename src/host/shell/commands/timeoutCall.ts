@@ -1,9 +1,10 @@
+import { timeoutFailedExitCode } from '../../process/exitCodes';
 import { CommandError } from '../errors';
 import { exitCodeFor, signalNames } from '../signals';
 import { durationMs, parseOptions, withBeginnings } from './options';
 
 /** The exit codes of GNU's `timeout`. */
-const exitCodes = { timedOut: 124, wrongUse: 125 } as const;
+const timedOutExitCode = 124;
 const longNames = { signal: 's', 'kill-after': 'k', 'preserve-status': 'p', foreground: 'f', verbose: 'v' };
 /** No cluster's clock gets this far, ms. */
 const endlessMs = 1e15;
@@ -54,10 +55,10 @@ export function parseTimeout(args: readonly string[]): TimeoutCall {
         options.has('v') ? `timeout: sending signal ${nameOfSignal(signal)} to command '${words[0]}'\n` : '',
       exitCodeAfter: (signal) => {
         if (signal === undefined || signal === kill.signal) return signal;
-        return options.has('p') ? undefined : exitCodes.timedOut;
+        return options.has('p') ? undefined : timedOutExitCode;
       },
     };
   } catch (error) {
-    throw error instanceof CommandError ? new CommandError(error.message, exitCodes.wrongUse) : error;
+    throw error instanceof CommandError ? new CommandError(error.message, timeoutFailedExitCode) : error;
   }
 }

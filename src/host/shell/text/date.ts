@@ -1,5 +1,5 @@
 import { localTime } from '../../../base/jvm/timeZone';
-import { clockOf } from '../clock';
+import { requireClock } from '../clock';
 import { parseGnuOptions } from '../commands/options';
 import { type Command, printLines } from '../context';
 import { CommandError, onFile } from '../errors';
@@ -93,7 +93,7 @@ export const date: Command = (context, args) => {
   const [file, text = 'now', precision] = ['r', 'd', 'I'].map((letter) => options.get(letter));
   const timeMs =
     file === undefined
-      ? parseDate(text.trim().toLowerCase(), clockOf(context).nowMs, zone)
+      ? parseDate(text.trim().toLowerCase(), requireClock(context).nowMs, zone)
       : onFile(file, () => new VisibleFiles(context).status(hostPath(context.state, file)).mtimeMs);
   if (timeMs === undefined)
     throw new CommandError(

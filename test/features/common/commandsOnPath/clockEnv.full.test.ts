@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { realTimeNote } from '../../../../src/base/text/realTimeNote';
 import { shellQuote } from '../../../../src/base/text/shell';
 import { canMount, hasBats, hasScript, hasZsh } from '../../../machine';
-import type { Answer } from '../../../process/sandbox';
+import { type Answer, launcherText } from '../../../process/sandbox';
 import { newSandbox, outputInFourWays } from '../../operations/clock/fourWays';
 
 const line = 'eval "$(kafka-lab env --clock)"';
@@ -28,10 +28,14 @@ test('timeout uses the clock', () => {
   expect(run(script)).toEqual(printed('124\n00:02:00\n'));
 });
 
-test.runIf(canMount())('on a full disk, the programs fail instead of using real time', () => {
+test.runIf(canMount()).each([
+  ['a real shell', `${line}; . ./job.sh`],
+  ['our own shell', `PATH=/nothing ${launcherText} shell job.sh`],
+])('on a full disk, the programs of %s fail instead of using real time', (_shell, runJob) => {
+  const job = 'sleep 3 || echo $?; date || echo $?; timeout 3 true || echo $?; rm small/fill; sleep 3; date -u +%T';
   const script = `mkdir small; mount -t tmpfs -o size=4m,mode=755 none small; export KAFKA_LAB_HOME=$PWD/small/home
-    ${line}; ${init}; head -c 8M /dev/zero >small/fill 2>/dev/null || :
-    sleep 3 || echo $?; date || echo $?; timeout 3 true || echo $?; rm small/fill; sleep 3; date +%T`;
+    ${init}; head -c 8M /dev/zero >small/fill 2>/dev/null || :
+    echo ${shellQuote(job)} >job.sh; ${runJob}`;
   const { stdout, stderr } = run(script, 'unshare -rm sh');
   expect(stdout).toBe('1\n1\n125\n00:00:03\n');
   expect(stderr.match(/disk is full/g)).toHaveLength(3);

@@ -3,7 +3,7 @@ import type { BashScript } from '../../../../host/interfaces/processes';
 import { currentCommand } from '../../../../host/process/commandState';
 import { scriptClockCommand } from '../../../../host/process/scriptClock';
 import type { Streams } from '../../../../host/terminal/streams';
-import { shellClocks } from './shellClock';
+import { scriptClockIfReadable } from './shellClock';
 
 /** Runs a command of a script in a real shell: after the earlier jobs, and before the jobs that it wakes. */
 export async function runInTurn(
@@ -27,7 +27,7 @@ export async function runInTurn(
     printNote('busy-job');
     script.leaveNote('busy-job');
   };
-  if (!isClockProgram && shellClocks.user(output)) await letJobsWork('starting');
+  if (!isClockProgram && scriptClockIfReadable(output)) await letJobsWork('starting');
   command.isInTurn = true;
   const exitCode = await run().finally(() => (command.isInTurn = false));
   await letJobsWork('ending');

@@ -15,7 +15,10 @@ const advance = (ms: number): string[] => ['kafka-lab', 'clock', 'advance', `${m
 const withoutCluster: ShellClock = { nowMs: seededStartMs, timeZone: 'UTC', seed: '0' };
 const pageWaitMs = 1000;
 
-/** Which clock `date` shows and `sleep` moves in each shell. docs/reference/time.md has the same rules. */
+/**
+ * Which clock `date` shows and `sleep` moves in each shell. docs/reference/time.md has the same rules.
+ * @throws DiskFullError because another clock would give wrong results silently
+ */
 export const shellClocks = {
   test: (output) => clusterClock(output, clockModes) ?? withoutCluster,
   lab: (output) => clusterClock(output, ['script', 'live']) ?? withoutCluster,
@@ -23,18 +26,20 @@ export const shellClocks = {
     const clock = clusterClock(output, ['script', 'manual']);
     return clock && { ...clock, realWaitMs: pageWaitMs };
   },
-  user: (output) => unlessFailed(() => scriptClock(output)),
+  user: (output) => unlessBroken(() => scriptClock(output)),
   // A container has no kafka-lab, so its `sleep` cannot move the clock.
   container: (output) => clusterClock(output, []),
 } satisfies Record<string, (output: Output) => ShellClock | undefined>;
 
-/**
- * Like `shellClocks.user`, for our `sleep`, `date` and `timeout` in a real shell.
- * @throws DiskFullError because the cluster may have a script clock, and real time would give wrong results silently
- */
-export function clockOfProgram(output: Output): ShellClock | undefined {
+/** The clock of the user's shell, for a caller that must go on if the disk is full. */
+export function scriptClockIfReadable(output: Output): ShellClock | undefined {
+  return unlessFailed(() => scriptClock(output));
+}
+
+/** The user needs the shell's commands to repair a cluster that does not open. */
+function unlessBroken(read: () => ShellClock | undefined): ShellClock | undefined {
   try {
-    return scriptClock(output);
+    return read();
   } catch (error) {
     if (error instanceof DiskFullError) throw error;
     return undefined;
@@ -47,9 +52,9 @@ function scriptClock(output: Output): ShellClock | undefined {
   return clock?.advance ? clock : undefined;
 }
 
-/** Undefined without a usable cluster. The user needs the shell's commands to repair one that does not open. */
+/** Undefined without a usable cluster. */
 function clusterClock(output: Output, movedBySleep: readonly ClockMode[]): ShellClock | undefined {
-  return unlessFailed(() => readClock(output, movedBySleep));
+  return unlessBroken(() => readClock(output, movedBySleep));
 }
 
 /** The clock of the cluster that the current command would use. */

@@ -2,7 +2,7 @@ import { currentCommand } from '../../../../host/process/commandState';
 import { scriptClockCommand } from '../../../../host/process/scriptClock';
 import type { Streams } from '../../../../host/terminal/streams';
 import { bashTimeoutAround } from './bashScript';
-import { shellClocks } from './shellClock';
+import { scriptClockIfReadable } from './shellClock';
 
 /** Runs a command inside a `timeout`. If it reaches the deadline, the exit code is that of the signal. */
 export async function runInTimeLimit(
@@ -15,7 +15,7 @@ export async function runInTimeLimit(
   if (timeout) {
     command.timeLimit = timeout;
     // Another job may have moved the clock past the deadline.
-    timeout.isReached = (shellClocks.user(streams.output)?.nowMs ?? 0) > timeout.deadline.atMs;
+    timeout.isReached = (scriptClockIfReadable(streams.output)?.nowMs ?? 0) > timeout.deadline.atMs;
   }
   const exitCode = timeout?.isReached ? 0 : await run();
   const { timeLimit } = command;
