@@ -69,9 +69,11 @@ interface TrackedPartition {
    * Replicas that stay outside the ISR although their brokers run. This happens in a copy of a real cluster
    * (`kafka-lab init --like`). The simulation does not know why they lag, and adds them to the ISR at the next
    * election. In the real cluster they might stay outside. So OutageTracker counts them as in sync only after their
-   * broker's restart or after an unclean election.
+   * broker's restart, after an unclean election, or after their own election from the ELR.
    */
   lagging: readonly number[];
+  /** The simulation has added a lagging replica to the ISR, so the real cluster may elect other leaders from now on. */
+  hasAssumedCatchUp: boolean;
   nextLeader: number | null;
   hasUncleanElection: boolean;
   readonly withoutLeader: ProblemTimer;
@@ -139,6 +141,7 @@ export class OutageTracker {
           // `brokerIdList` reuses one array for equal texts. Separate arrays would need more memory than all other
           // fields together.
           lagging: brokerIdList(lagging.join()),
+          hasAssumedCatchUp: false,
           nextLeader: null,
           withoutLeader: new ProblemTimer(!this.runningIds.has(leader)),
           belowMinIsr: new ProblemTimer(inSync.length < minIsr),
@@ -231,13 +234,17 @@ export class OutageTracker {
       state.hasUncleanElection = true;
       state.lagging = [];
     }
+    const isLagging = (id: number): boolean => state.lagging.includes(id);
+    const isFromElr = leader !== undefined && isLagging(leader) && !state.hasAssumedCatchUp;
+    if (isFromElr) state.lagging = state.lagging.filter((id) => id !== leader);
+    if (isr?.some(isLagging)) state.hasAssumedCatchUp = true;
     state.replicas = replicas ?? state.replicas;
     // A broker that had no session at the beginning has one if the controller elects it.
     if (leader !== undefined && this.startingIds.delete(leader)) this.runningIds.add(leader);
     state.leader = leader ?? state.leader;
     if (state.leader !== noLeader && (leader !== undefined || replicas))
       state.minIsr = requiredIsrSize(view, state.topic.name, state.leader, state.replicas.length);
-    if (isr) state.isr = brokerIdList(isr.filter((id) => !state.lagging.includes(id)).join());
+    if (isr) state.isr = brokerIdList(isr.filter((id) => !isLagging(id)).join());
     state.belowMinIsr.update(state.isr.length < state.minIsr, timeMs);
     this.trackLeader(state, timeMs);
   }

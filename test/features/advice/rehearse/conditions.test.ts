@@ -30,3 +30,17 @@ test('rehearse lose --rack kills the brokers of a rack', async () => {
     err: "error: missing required argument 'id' (see --help)\n",
   });
 });
+
+test('a lagging replica takes over if it is in the ELR', async () => {
+  const { succeed, data } = terminalFolder();
+  await succeed('kafka-lab init --seed 7');
+  await succeed(`${create} eligible --replica-assignment 1:2 --config min.insync.replicas=2`);
+  await succeed(`${create} behind --replica-assignment 1:2`);
+  await succeed('kafka-lab fault cut 1 2');
+  for (const topic of ['eligible', 'behind']) await succeed(`kafka-lab produce ${topic} a --acks 1`);
+  await succeed('kafka-lab clock advance 1m');
+  expect((await data('kafka-lab rehearse lose 1')).partitions).toMatchObject([
+    { topic: 'behind', withoutLeaderMs: null, nextLeader: null },
+    { topic: 'eligible', withoutLeaderMs: 9000, nextLeader: 2, isrSize: 1 },
+  ]);
+});
