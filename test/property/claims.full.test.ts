@@ -14,16 +14,18 @@ const count = Number(process.env.KAFKA_LAB_WALKS ?? (isLong ? longCount : 0));
  * The short run has few walks that meet many kinds. Walk 8 fails if records are matched without their epochs, walk 18
  * if the disks of another partition are shown, and walk 3760 if acks=1 is offered while a broker names an old leader.
  * In walk 12, ZooKeeper fails. In walk 100138576, it loses its data. In walk 13, a broker needs time to catch up.
+ * In walk 257564742, the next leader has a wrong address.
  */
 const numbers =
   count > 0
     ? Array.from({ length: count }, (_, index) => seed + index)
-    : [7, 8, 9, 10, 11, 12, 13, 15, 16, 18, 3760, 100138576];
+    : [7, 8, 9, 10, 11, 12, 13, 15, 16, 18, 3760, 100138576, 257564742];
 
 const lateStart = (time: string) => `replication catch-up ${time}, broker stop 2, produce t a1, broker start 2`;
 const throttleOf = (rate: number) =>
   `kafka-configs ${servers} --alter --broker 1 --add-config leader.replication.throttled.rate=${rate}`;
 const throttled = '1:2:3 --config leader.replication.throttled.replicas=*';
+const largeWrites = [...'123'].map((digit) => `produce t a${digit.repeat(10_000)}`).join(', ');
 
 const lagging = 'produce t a1 --acks 1, clock advance 1m';
 const withOtherId = `kafka-server-start -daemon plan:${[
@@ -50,6 +52,18 @@ const fixedWalks = [
   fixedWalk('--profile 4.3-kraft', '1:2:3 --config min.insync.replicas=2', lateStart('45s')),
   fixedWalk('--profile 4.3-kraft', throttled, `${throttleOf(10_000_000)}, ${lateStart('45s')}`),
   fixedWalk('--profile 4.3-kraft', throttled, `${throttleOf(1)}, ${lateStart('0s')}`),
+  // A throttle holds back only a copy that needs several fetches.
+  fixedWalk(
+    '--profile 4.3-kraft --broker-config replica.fetch.max.bytes=100',
+    throttled,
+    `${throttleOf(1000)}, broker stop 2, ${largeWrites}, broker start 2`,
+  ),
+  fixedWalk(
+    '--profile 4.3-kraft --brokers 2 --broker-config offsets.topic.replication.factor=3',
+    '1:2',
+    'produce t a1',
+  ),
+  fixedWalk('--profile 3.9-zk', '2:1:3', 'fault cut 2 zookeeper, clock advance 1m'),
   fixedWalk('--profile 4.3-kraft', '1:2:3', 'broker stop 1 2 3, broker start 1 2 3 --broker-config num.partitions=2'),
   fixedWalk('--profile 2.8-zk', '1:2', `broker stop 3, ${withOtherId}`),
   fixedWalk('--profile 3.9-zk', '1:2', `broker stop 3, ${withOtherId}`),

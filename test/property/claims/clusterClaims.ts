@@ -1,5 +1,5 @@
 // Claims about nodes, groups and transactions.
-import type { Hearing } from './hearing';
+import type { Hearing, PartitionHearing } from './hearing';
 import { addressOf, servers } from './layouts';
 import type { Probe } from './probe';
 import type { ClaimKind } from './verdicts';
@@ -69,6 +69,17 @@ export async function judgeEffects({ cluster, walk, status, expect, skip }: Hear
         skip('the effect has ended while the client retried');
       else expect(claim, !hasSucceeded, text);
     }
+  });
+}
+
+export async function judgeImpossibleTopic({ cluster, answer, expect, skip }: PartitionHearing): Promise<void> {
+  const claim = answer.impossibleTopic;
+  if (!claim) return;
+  await cluster.withCopy(async (copy) => {
+    await copy.run(`kafka-console-consumer ${servers} --topic ${copy.partition.topic} --group probe --timeout-ms 5000`);
+    const registered = (each: Probe) => each.read((view) => view.nodes().filter((node) => node.registered).length);
+    if (registered(copy) > registered(cluster)) return skip('a broker has registered while a consumer waited');
+    expect('an impossible topic is not created', !copy.read((view) => view.topic(claim.topic)), claim);
   });
 }
 

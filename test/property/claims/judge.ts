@@ -1,7 +1,7 @@
 // The judge plays a walk, asks kafka-lab about the cluster, and tries each claim of the answers on a copy.
 // verdicts.ts lists the claims. Each function of the files *Claims.ts tests one of them, or a few that share a trial.
 
-import { judgeEffects, judgeLags, judgeSessions, judgeTexts } from './clusterClaims';
+import { judgeEffects, judgeImpossibleTopic, judgeLags, judgeSessions, judgeTexts } from './clusterClaims';
 import { judgeCauses, judgeRepairs, judgeSymptomEnds } from './diagnosisClaims';
 import { judgeClusterPage, judgeRehearsal } from './forecastClaims';
 import type { Hearing } from './hearing';
@@ -22,13 +22,13 @@ import { judgeCompaction, judgeInternalRepairs, judgeRisks, judgeSettings } from
 import { judgeFailedStarts, judgeNewTopic } from './startClaims';
 import type { Verdicts } from './verdicts';
 import type { Walk } from './walks';
-import { judgeIsrReasons, judgeMove, judgeWrite, judgeWriteRecovery } from './writeClaims';
+import { judgeIsrReasons, judgeMove, judgeStaleLeaders, judgeWrite, judgeWriteRecovery } from './writeClaims';
 
 const clusterJudges = [judgeTexts, judgeSessions, judgeEffects, judgeLags, judgeFailedStarts, judgeNewTopic];
 const partitionJudges = [
   ...[judgeNextLeader, judgePreferredElection, judgeFixes, judgeBestFix, judgeCompleteReplica, judgeLeaderReason],
   ...[judgeCauses, judgeSymptomEnds, judgeRepairs, judgeClusterPage, judgeRehearsal, judgeRestart],
-  ...[judgeWrite, judgeWriteRecovery, judgeMove, judgeIsrReasons],
+  ...[judgeWrite, judgeWriteRecovery, judgeMove, judgeIsrReasons, judgeStaleLeaders, judgeImpossibleTopic],
   ...[judgeDisks, judgeRetention, judgeLossCounts, judgeHolders, judgeCommittedRecords, judgeLossReason],
 ];
 /** A walk gets only one of these. */

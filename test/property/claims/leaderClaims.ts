@@ -58,8 +58,9 @@ async function judgePrice({ cluster, expect, skip }: Hearing, copy: Probe, claim
   const named = claim.lost.map(({ value }) => value!);
   if (atRisk.length === 0 && named.length === 0) return skip('a new leader has no record to lose');
   await copy.restore();
-  const { answers, log } = copy.state();
-  if (!answers || log.highWatermark < log.endOffset) return skip('no consumer can read the whole log after a repair');
+  const { log } = copy.state();
+  if (!copy.clientsReachLeader || log.highWatermark < log.endOffset)
+    return skip('no consumer can read the whole log after a repair');
   const fates = copy.fates();
   const values = await copy.consume();
   const missing = atRisk.filter((value) => !values.includes(value) && fates.get(value)?.fate !== 'deleted');

@@ -8,6 +8,7 @@ import { hasActiveLeader } from '../../../src/sim/log/replication';
 import { findPartition } from '../../../src/sim/model/findPartition';
 import type { RecordWithFate } from '../../../src/sim/model/ledger';
 import type { StoredCluster } from '../../../src/sim/model/storedCluster';
+import { Reachability } from '../../../src/sim/story/reachability';
 import { mayFail } from '../../uncheckedFailures';
 import { Console } from '../console';
 import { addressOf } from './layouts';
@@ -95,6 +96,12 @@ export class Probe {
     return this.read((view) => view.cuts().length > 0);
   }
 
+  /** A cut link or a wrong address can keep clients from a leader that runs. */
+  get clientsReachLeader(): boolean {
+    const { answers, leader } = this.state();
+    return answers && this.read((view) => !new Reachability(view).whyUnreachable('here', view.node(leader)!));
+  }
+
   state() {
     return this.read((view) => {
       const partition = findPartition(view, this.partition)!;
@@ -169,15 +176,20 @@ export class Probe {
   }
 
   /** Whether the leader confirms a write with acks=all at the first try. */
-  async confirmsWrite(): Promise<boolean> {
+  confirmsWrite(): Promise<boolean> {
+    return this.writeOnce('all', this.state().leader);
+  }
+
+  /** Whether a producer that gets its metadata from this broker succeeds without a retry. */
+  async writeOnce(acks: '1' | 'all', broker: number): Promise<boolean> {
     const count = this.read((view) => view.partitionCount(view.topic(this.partition.topic)!));
     const key = [...'abcdefghijklm'].find((each) => partitionOfKey(toBytes(each), count) === this.partition.partition)!;
-    const settings = ['acks=all', 'retries=0', 'enable.idempotence=false', 'request.timeout.ms=30000'];
-    const command = `kafka-console-producer ${this.target()} --sync --property parse.key=true`;
+    const settings = [`acks=${acks}`, 'retries=0', 'enable.idempotence=false', 'request.timeout.ms=30000'];
+    const command = `kafka-console-producer ${this.target(broker)} --sync --property parse.key=true`;
     return (await this.run([command, ...settings].join(' --producer-property '), `${key}\tprobe\n`)).exitCode === 0;
   }
 
-  private target(): string {
-    return `--bootstrap-server ${addressOf(this.state().leader)} --topic ${this.partition.topic}`;
+  private target(broker = this.state().leader): string {
+    return `--bootstrap-server ${addressOf(broker)} --topic ${this.partition.topic}`;
   }
 }

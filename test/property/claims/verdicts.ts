@@ -11,6 +11,7 @@ export const claimKinds = {
   'a lost majority stops the creation of topics': 'rare',
   'a named group cannot commit': 'common',
   'a transaction cannot start': 'rare',
+  'an impossible topic is not created': 'common',
   'assert and status have the same lag': 'common',
   'a stored group is not gone': 'common',
   "the lag is that of Kafka's tool": 'common',
@@ -44,7 +45,7 @@ export const claimKinds = {
   'a rehearsed loss takes a partition offline': 'common',
   'preferred leaders return as predicted': 'common',
   'a rehearsed restart is harmless now, or names its wait': 'common',
-  'a blamed throttle adds time': 'rare',
+  'a blamed throttle adds time': 'common',
   // startClaims.ts
   'a failed start has a cause': 'common',
   "a quotation is in the node's log": 'common',
@@ -53,6 +54,7 @@ export const claimKinds = {
   // writeClaims.ts
   'a write succeeds': 'common',
   'a write fails': 'common',
+  'a stale leader still takes writes': 'common',
   'writes recover as predicted': 'common',
   'a move has a reason': 'common',
   'a move ends as predicted': 'common',

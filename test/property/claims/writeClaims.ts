@@ -20,6 +20,18 @@ export async function judgeWrite({ cluster, answer, status, expect, skip }: Part
   });
 }
 
+/** A broker that does not know of its successor still appends records, in its old epoch. */
+export async function judgeStaleLeaders({ cluster, answer, expect, skip }: PartitionHearing): Promise<void> {
+  for (const claim of answer.staleLeaders ?? [])
+    await cluster.withCopy(async (copy) => {
+      const isWritten = await copy.writeOnce('1', claim.broker);
+      if (!isWritten) return skip('another fault keeps a producer from a stale leader');
+      const { heldBy, batch } = copy.fates().get('probe')!;
+      const isOnStaleLeader = heldBy.includes(claim.broker) && batch.leaderEpoch === claim.leaderEpoch;
+      expect('a stale leader still takes writes', isOnStaleLeader, { claim, heldBy });
+    });
+}
+
 function isReachable({ unreachable }: PartitionHearing['answer']): boolean {
   return unreachable.every((text) => String(text).startsWith('The follower'));
 }
