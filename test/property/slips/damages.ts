@@ -117,9 +117,10 @@ function* damagesAt(index: number, { words, options, names, files }: Original): 
   if (json) yield { kind: 'quote', words, file: { name: word, text: json.text.replace(/"(\w+)"/, '“$1”') } };
 }
 
-/** All commands that are one slip away from the original. */
+/** All commands that are one slip away from the original. A tool's bare name is no slip: it asks for the usage. */
 export function damagesOf(original: Original): Damage[] {
   return original.words
     .flatMap((_, index) => (index === 0 ? [] : [...damagesAt(index, original)]))
+    .filter(({ words }) => words.length > 1)
     .filter(({ words, file }) => file || words.join('\n') !== original.words.join('\n'));
 }
