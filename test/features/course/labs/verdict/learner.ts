@@ -72,7 +72,8 @@ export const newTally = (): Tally => ({ otherWays: 0, slips: 0, remarks: 0, harm
 
 /** What a learner can see of a command's success. A consumer logs an error also at the end of its --timeout-ms. */
 function troubleOf(command: string, { output, exitCode }): string {
-  if (exitCode !== 0) return 'exit';
+  // A filter behind the tool hides its exit code.
+  if (exitCode !== 0 || /^Exception in thread "main"/m.test(output)) return 'exit';
   if (command.includes('-console-consumer')) return /total of 0 /.test(output) ? 'nothing read' : '';
   return /\] ERROR |^Error: /m.test(output) ? 'error' : '';
 }
