@@ -6,8 +6,11 @@ import { type Computer, packageFolder } from './computer';
 import { test } from './harness';
 import { settings } from './settings';
 
-/** Lab 1 works in cmd. Lab 14 writes JSON files, and lab 33 has here-documents and servers in the background. */
-const sampleLabs = [1, 14, 33];
+/**
+ * Lab 1 works in cmd. Lab 14 writes JSON files, and lab 33 has here-documents and servers in the background. Lab 45 has
+ * a folder of its own.
+ */
+const sampleLabs = [1, 14, 33, 45];
 
 const labFiles = namesIn(join(settings.projectFolder, 'fixtures', 'labs')).filter((name) => /^[^.]+\.md$/.test(name));
 for (const file of labFiles) {
