@@ -20,6 +20,9 @@ const optionsForValue: readonly (readonly [form: RegExp, ...names: string[]])[] 
 
 const listOptions = /^(?:delete-config|(?:broker|topic)-list|bootstrap-server)$/;
 
+/** `key.separator=:` is complete: there the sign is the value. */
+const unfinishedValue = /(?<!=)[,=:]$/;
+
 /** Slips that have left a word without an option. */
 export function* strayWordSlips(call: Call): Iterable<Slip> {
   for (const slip of explanations(call, call.reading.strayAt[0]!))
@@ -72,7 +75,7 @@ function* restOfValue(call: Call, option: OptionWithValue, stray: Phrase): Itera
   if (isSetting && name !== 'add-config' && value.includes('=') && /^[\w.]+=/.test(word)) {
     const mended = certain(call.replacing(option, `--${name}`, value.replace(/(?<!=),$/, ''), `--${name}`));
     yield { text: ['{0} Each setting needs its own --{1}.', stray, name], mended };
-  } else if (/[,=:]$/.test(value) || /^[,=:]/.test(word)) {
+  } else if (unfinishedValue.test(value) || /^[,=:]/.test(word)) {
     yield { text: ['A space has ended the value of --{0} too early.', name], mended: joined('') };
   } else if (isSetting && !value.includes('=')) {
     yield { text: ['A setting has the form NAME=VALUE.'], mended: joined('=') };

@@ -48,6 +48,7 @@ test.each(['2.8-zk', '4.3-kraft'])('a slip gets one note in %s, and a right comm
     [`${alter} --broker 1 --add-config log.retension.ms=900000`, 'no effect here. Did you mean log.retention.ms?'],
     [`${produce} orders --producer-property ack=all`, 'Did you mean acks?'],
     [`${produce} orders --property parse.key=true`, 'needs a tab'],
+    [`${produce} orders --property key.separator=: all`, "Kafka ignores 'all', because it belongs to no option."],
     [`${produce} orders --partition 1`, 'key decides'],
     [`${produce} orders2`],
     [`${produce} ordres`, 'so Kafka has created it. Similar: orders.'],
