@@ -75,9 +75,7 @@ export function testSameBytes(tab: () => Tab, turn: number): void {
       const command = language === 'en' ? `run ${path}` : `lint ${path.replace(/md$/, `${language}.md`)}`;
       outputOf(await (await open()).browser.print(`kafka-lab lab ${command}`));
     });
-    test.each(labs)('%s can be taken and handed in, in %s', async (file, language) =>
-      takeLab(await open(), file, language),
-    );
+    test.each(labs)('%s can be taken and handed in, in %s', (file, language) => takeLab(tab(), file, language));
   });
 
   describe('a drill', options, () => {

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import type { Printed } from '../../conformance/replayShell';
 import { labsFolder } from '../../features/course/labs/builtInLabs';
-import { outputOf, type Twins } from './twins';
+import type { Tab } from './browserShell';
+import { outputOf, Twins } from './twins';
 
 const dataOf = (printed: Printed) => JSON.parse(outputOf(printed)).data;
 
@@ -11,14 +12,16 @@ const dataOf = (printed: Printed) => JSON.parse(outputOf(printed)).data;
 const seedFor = (language: string) => (language === 'en' ? 1 : 2);
 
 /** Takes a lab in both shells, with the commands of its solutions. */
-export async function takeLab(twins: Twins, file: string, language: string): Promise<void> {
+export async function takeLab(tab: Tab, file: string, language: string): Promise<void> {
   const number = Number.parseInt(file, 10);
-  const hasVariants = /^variants:/m.test(readFileSync(join(labsFolder, file), 'utf8'));
+  const text = readFileSync(join(labsFolder, file), 'utf8');
+  const hasVariants = /^variants:/m.test(text);
+  const hasOwnFolder = /^operator: true/m.test(text);
+  const twins = await Twins.open(tab, { usesScriptClock: hasOwnFolder });
   // The JSON has real times, so only the browser is asked.
   const status = async () => dataOf(await twins.browser.print('kafka-lab lab status --format json'));
-  await twins.succeed(
-    `kafka-lab lab start ${number} --lang ${language}${hasVariants ? ` --seed ${seedFor(language)}` : ''}`,
-  );
+  const start = `kafka-lab lab start ${number} --lang ${language}${hasVariants ? ` --seed ${seedFor(language)}` : ''}`;
+  await (hasOwnFolder ? startInOwnFolder(twins, start) : twins.succeed(start));
   const { steps } = await status();
   for (let step = 1; step <= steps; step++) {
     while ((await status()).step.question) await twins.succeed('kafka-lab lab answer 1');
@@ -30,6 +33,13 @@ export async function takeLab(twins: Twins, file: string, language: string): Pro
   }
   const { score } = await status();
   expect(await handIn(twins, 'lab')).toMatchObject({ finished: true, stepsDone: steps, score });
+}
+
+/** The page's prompt enters the lab's folder itself. In bash, the lab shows the way there. */
+async function startInOwnFolder({ browser, commandLine }: Twins, start: string): Promise<void> {
+  outputOf(await browser.print(start));
+  const [enterFolder] = /(?<=\$ )cd .*/.exec(outputOf(await commandLine.print(start)))!;
+  outputOf(await commandLine.print(enterFolder));
 }
 
 /** Plays a drill in both shells. A first attempt gives up, to learn the cause and the solution. */
