@@ -125,7 +125,7 @@ export async function judgeRehearsal({ cluster, status, expect, skip, watch }: H
     if (outage?.withoutLeaderMs)
       expect('a partition is interrupted only temporarily', copy.state().answers && counted > 0, outage);
     if (outage?.withoutLeaderMs === null)
-      expect('a rehearsed loss takes a partition offline', !copy.state().answers && offline > 0, outage);
+      expect('a rehearsed loss takes a partition offline', !copy.clientsReachLeader && offline > 0, outage);
     if (verdict === 'safe')
       expect('writes work after a safe rehearsal', copy.state().answers && (await copy.confirmsWrite()), outage);
   });

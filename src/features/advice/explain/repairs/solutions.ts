@@ -1,8 +1,8 @@
 import { hasActiveLeader } from '../../../../sim/log/replication';
-import { noLeader, type Partition } from '../../../../sim/model/cluster';
+import { type ClusterNode, noLeader, type Partition } from '../../../../sim/model/cluster';
 import { findPartition } from '../../../../sim/model/findPartition';
 import { knowledgeOf } from '../../../../sim/model/knowledge';
-import { isDownWithSession, servingBrokerIds } from '../../../../sim/model/liveness';
+import { isConsideredAlive, isDownWithSession, isHeartbeating, servingBrokerIds } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isZooKeeperEmptied } from '../../../../sim/model/zooKeeperState';
 import { zooKeeperReturn } from '../../../../sim/story/zooKeeperFailure';
@@ -133,7 +133,7 @@ export function waitForLeader(
       accepts(partition.leader) &&
       hasActiveLeader(session.view, partition) &&
       // An emptied ZooKeeper gives no broker a session, but cannot replace a leader either.
-      (servingBrokerIds(session.view).has(partition.leader) || isZooKeeperEmptied(session.view))
+      (keepsSession(session.view.node(partition.leader)!) || isZooKeeperEmptied(session.view))
     );
   };
   const isLeaderless = () => !hasActiveLeader(session.view, findPartition(session.view, name)!);
@@ -148,6 +148,9 @@ export function waitForLeader(
   }
   return undefined;
 }
+
+/** With ZooKeeper, such a broker stays the leader even if it cannot reach the controller. */
+const keepsSession = (broker: ClusterNode): boolean => isConsideredAlive(broker) && isHeartbeating(broker);
 
 /** Whether the controller replaces a leader that does not answer, and loses no record by that. */
 export function needsNoCommand(leader: number, next: NextLeader | null): boolean {
