@@ -418,7 +418,8 @@ describe('the folders of src', () => {
   });
 
   test('host/shell cannot look up the current host: it reaches files only through its ShellSystem', () => {
-    const harmless = /^(?:type \w+|currentCommand|runWithState|unseededRandom|maxInputBytes|readPackageFile)$/;
+    const harmless =
+      /^(?:type \w+|currentCommand|runWithState|unseededRandom|maxInputBytes|readPackageFile|DiskFullError)$/;
     const withoutFiles = ['host/shell', 'host/interfaces', 'host/terminal/output', 'host/terminal/streams'];
     const hasNoFiles = (target: string) =>
       isIn(target, withoutFiles) ||
