@@ -99,10 +99,13 @@ class Walk {
     const isRemoval = step.kind === 'retention' || step.kind === 'compaction' || step.kind === 'delete';
     if (!this.canRead && (isRemoval || step.kind === 'write' || step.kind === 'accident')) return;
     await this.act(step);
-    await this.run('kafka-lab clock advance 1m');
-    const description = mayFail(await this.shell.run(`kafka-topics ${servers} --describe --topic t`));
-    const leader = /Leader: (\d)/.exec(description.out)?.[1];
-    this.canRead = leader !== undefined && (await this.answers(leader));
+    await this.waitForLeader();
+    // During a removal, a preferred leader that is cut off from the clients can take over. The judge must still read.
+    if (isRemoval && !this.canRead) {
+      this.hasCutLink = false;
+      await this.run('kafka-lab fault clear');
+      await this.waitForLeader();
+    }
     if (this.canRead) {
       const { out } = mayFail(
         await this.shell.run(
@@ -114,6 +117,13 @@ class Walk {
     if (!this.canRead && step.kind === 'cancel') await this.readReturnedValues();
     this.compare();
     if (this.canRead) await this.compareSummary();
+  }
+
+  private async waitForLeader(): Promise<void> {
+    await this.run('kafka-lab clock advance 1m');
+    const description = mayFail(await this.shell.run(`kafka-topics ${servers} --describe --topic t`));
+    const leader = /Leader: (\d)/.exec(description.out)?.[1];
+    this.canRead = leader !== undefined && (await this.answers(leader));
   }
 
   /** A cancellation can put a stopped replica with lost records into the ISR. A read must prove their return. */
@@ -272,6 +282,7 @@ const examples: [Step[]][] = [
     ],
   ],
   [[accident('1', 'fault cut 4 2', 0), { kind: 'move', replicas: [3, 4] }, alone(2), alone(4), { kind: 'cancel' }]],
+  [[write, alone(3), recover, accident('1', 'fault cut 2 clients', 0), { kind: 'compaction' }, recover]],
   [[alone(2), write, write, { kind: 'compaction' }, { kind: 'disk', broker: 2 }, alone(2)]],
   [
     [
@@ -305,7 +316,7 @@ test.each(['2.8-zk', '3.9-kraft', '4.3-kraft'])(
           walk.shell.remove();
         }
       }),
-      { numRuns: isLong ? 60 : 9, examples, endOnFailure: true },
+      { numRuns: isLong ? 60 : 10, examples, endOnFailure: true },
     );
     expect([...verdicts].sort()).toEqual(['committed', 'lost', 'removed']);
   },
