@@ -90,7 +90,8 @@ const suites = {
   'real-guide': {
     description: 'the commands of docs/guide/real-cluster.md and of lab 45 on real clusters',
     preparation: node('real/download.ts'),
-    argv: inOwnNetwork(vitest('test/real/guide', 'test/real/restartLab')),
+    // Both files start a cluster on the same ports.
+    argv: inOwnNetwork(vitest('--no-file-parallelism', 'test/real/guide', 'test/real/restartLab')),
     needs: [['java'], ['mvn'], ['unshare'], ['ip'], ['pgrep']],
   },
 };
