@@ -29,12 +29,12 @@ test('timeout uses the clock', () => {
 });
 
 test.runIf(canMount()).each([
-  ['a real shell', `${line}; . ./job.sh`],
+  ['a real shell', '. ./job.sh'],
   ['our own shell', `PATH=/nothing ${launcherText} shell job.sh`],
 ])('on a full disk, the programs of %s fail instead of using real time', (_shell, runJob) => {
-  const job = 'sleep 3 || echo $?; date || echo $?; timeout 3 true || echo $?; rm small/fill; sleep 3; date -u +%T';
+  const job = 'sleep 3 || echo $?; date || echo $?; timeout 3 true || echo $?; rm small/fill; sleep 3; date +%T';
   const script = `mkdir small; mount -t tmpfs -o size=4m,mode=755 none small; export KAFKA_LAB_HOME=$PWD/small/home
-    ${init}; head -c 8M /dev/zero >small/fill 2>/dev/null || :
+    ${line}; ${init}; head -c 8M /dev/zero >small/fill 2>/dev/null || :
     echo ${shellQuote(job)} >job.sh; ${runJob}`;
   const { stdout, stderr } = run(script, 'unshare -rm sh');
   expect(stdout).toBe('1\n1\n125\n00:00:03\n');
