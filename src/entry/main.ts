@@ -27,7 +27,8 @@ export function main(): void {
 
 /**
  * Since Node 24, `process.exit` can wait for ever for a compiler thread of V8 that needs a garbage collection.
- * A process that runs out of work stops these threads first. In earlier versions, that way is the one that can hang.
+ * A process that runs out of work stops these threads first. In earlier versions that way can hang too, so the loader
+ * turns that compiler off.
  */
 function endProcess(exitCode: number): void {
   if (Number.parseInt(process.versions.node, 10) < 24) process.exit(exitCode);

@@ -70,6 +70,13 @@ export function checkApi(computer) {
   assert.equal(computer.run('node --disable-warning=TimeoutNegativeWarning features.mjs'), 'env,shell\n');
 }
 
+/** With a small heap, V8's compiler thread soon waits for a garbage collection. The command must not wait for it. */
+export function checkEndBesideCompiler(computer) {
+  const smallHeap = '--no-incremental-marking --initial-old-space-size=4';
+  const busyNode = `node ${smallHeap} --require '${join(import.meta.dirname, 'busyCompiler.cjs')}'`;
+  for (let run = 0; run < 5; run++) computer.run(`timeout 60 ${busyNode} node_modules/.bin/kafka-lab --version`);
+}
+
 /** `kafka-lab env` must replace its links, which have no target after a move. */
 export function checkMovedInstallation(computer) {
   const { run } = learnerOn(computer, 'move');

@@ -8,7 +8,14 @@ import { join, resolve } from 'node:path';
 import { execFileSync } from '../childProcess.mjs';
 import { checkStory } from './checks.mjs';
 import { Computer } from './computer.mjs';
-import { checkApi, checkDrill, checkExam, checkLabInShell, checkMovedInstallation } from './featureChecks.mjs';
+import {
+  checkApi,
+  checkDrill,
+  checkEndBesideCompiler,
+  checkExam,
+  checkLabInShell,
+  checkMovedInstallation,
+} from './featureChecks.mjs';
 import { runCases } from './runCases.mjs';
 
 /**
@@ -29,6 +36,7 @@ const checks = {
   'a drill': checkDrill,
   'an exam': checkExam,
   createCluster: checkApi,
+  'the end of a command while V8 compiles': checkEndBesideCompiler,
   // This one is last, because it moves the package away.
   'env after a move': checkMovedInstallation,
 };

@@ -9,6 +9,8 @@ const commonActions = ['--list', '--describe', '--create', '--alter', '--delete'
 
 /** Runs main.ts. The modules come from the command's cache if possible. The cache is updated when the command ends. */
 export function runProgram(launcher: Launcher): void {
+  // The code cache is valid only for the options of V8 with which it was saved, so this comes first.
+  avoidHangAtExit();
   const cache = compilerIfDebugging(launcher) ?? openCodeCache(launcher, commandName());
   const { main } = loadMain(launcher, cache) as { main(): void };
   process.on('exit', (exitCode) => {
@@ -17,6 +19,16 @@ export function runProgram(launcher: Launcher): void {
     cache.save(exitCode === 0 ? process.argv.filter((word) => /^--[a-z.-]+$/.test(word)) : []);
   });
   main();
+}
+
+/**
+ * Before Node 24, each way to end a process can wait for ever for a thread of Maglev, one of V8's compilers.
+ * Node 20 and the later releases of Node 22 are built without it.
+ */
+function avoidHangAtExit(): void {
+  if (!/^2[23]\./.test(process.versions.node)) return;
+  const hasMaglev = Boolean(Reflect.get(process.config.variables, 'v8_enable_maglev'));
+  if (hasMaglev) (require('node:v8') as typeof import('node:v8')).setFlagsFromString('--no-maglev');
 }
 
 /** The name of the cache, such as "kafka-topics-list" or "kafka-lab-status". */
