@@ -3,7 +3,7 @@ import { CommandError } from '../errors';
 import { exitCodeFor, signalNames } from '../signals';
 import { durationMs, parseOptions, withBeginnings } from './options';
 
-/** The exit codes of GNU's `timeout`. */
+/** The exit code of GNU's `timeout` after its time limit. */
 const timedOutExitCode = 124;
 const longNames = { signal: 's', 'kill-after': 'k', 'preserve-status': 'p', foreground: 'f', verbose: 'v' };
 /** No cluster's clock gets this far, ms. */
