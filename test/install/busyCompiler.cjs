@@ -15,3 +15,6 @@ function makeFunctionsHot() {
 
 // The command adds its own listener first.
 process.nextTick(() => process.on('exit', makeFunctionsHot));
+
+// As on a busy computer, the last turn of the event loop takes long.
+setImmediate(() => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50));
