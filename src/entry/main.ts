@@ -33,10 +33,12 @@ export function main(): void {
 function endProcess(exitCode: number): void {
   if (Number.parseInt(process.versions.node, 10) < 24) process.exit(exitCode);
   process.exitCode = exitCode;
-  // An open socket or input must not keep the process alive. On a busy computer, the first timer can be due in the
-  // last turn of the event loop. The second one runs only if the loop goes on.
-  const soon = (act: () => void): void => void setTimeout(act, 10).unref();
-  soon(() => soon(() => process.exit()));
+  // An open socket or input must not keep the process alive. We count turns of the event loop, and not time, because
+  // the last turns can take long on a busy computer.
+  let turnsLeft = 10;
+  setInterval(() => {
+    if (--turnsLeft === 0) process.exit();
+  }, 1).unref();
 }
 
 /** The entry point for a program that imports kafka-lab. src/features/waysIn/api/entry calls it. */

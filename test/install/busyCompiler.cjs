@@ -16,5 +16,9 @@ function makeFunctionsHot() {
 // The command adds its own listener first.
 process.nextTick(() => process.on('exit', makeFunctionsHot));
 
-// As on a busy computer, the last turn of the event loop takes long.
-setImmediate(() => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50));
+// As on a busy computer, the last turns of the event loop take long.
+function takeSlowTurns(count) {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50);
+  if (count > 1) setImmediate(takeSlowTurns, count - 1);
+}
+setImmediate(takeSlowTurns, 3);
