@@ -20,7 +20,7 @@ const otherLanguages = {
   'docs/guide/labs.md': 'sh',
   'docs/guide/practice.md': 'sh',
   'docs/guide/trainers.md': 'sh',
-  'docs/guide/trainers.ko.md': 'sh', // test/cli/koreanTerminal.test.ts
+  'docs/guide/trainers.ko.md': 'sh', // test/cli/koreanTerminal.full.test.ts
   'docs/guide/real-cluster.md': 'sh', // realCluster.full.test.ts
   'docs/guide/real-cluster.ko.md': 'sh', // the same commands
   'docs/guide/docker.md': 'sh', // this file
