@@ -27,7 +27,7 @@ import {
 
 /** They show what the story does not: an empty fetch (8) and two leaders (30). */
 export const mainLabs = [8, 30];
-/** Only the long run views these labs of the core path. */
+/** Only the long run views these labs. */
 export const furtherLabs = [1, 2, 3, 4, 5, 6, 7, 9, 19, 43];
 export const laptop = { viewport: { width: 1366, height: 768 } };
 export const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
