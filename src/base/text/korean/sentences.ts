@@ -11,12 +11,14 @@ import { containerSentences } from './containers';
 import { copySentences } from './copy';
 import { dockerSentences } from './docker';
 import { drillSentences } from './drills';
+import { effectSentences } from './effects';
 import { engineSentences } from './engine';
 import { examSentences } from './exams';
 import { explainSentences } from './explain';
 import { fileErrorSentences } from './fileErrors';
 import { fileSentences } from './files';
 import { findingSentences } from './findings';
+import { firstGuessSentences } from './firstGuesses';
 import { harmSentences } from './harm';
 import { helpSentences } from './help';
 import { labSentences } from './lab';
@@ -46,6 +48,7 @@ import { toolLimitSentences } from './toolLimits';
 import { toolReasonSentences } from './toolReasons';
 import { tourSentences } from './tour';
 import { verdictSentences } from './verdicts';
+import { viewSentences } from './views';
 import { windowsPathSentences } from './windowsPath';
 import { windowsShellSentences } from './windowsShell';
 import { zooKeeperSentences } from './zooKeeper';
@@ -105,6 +108,9 @@ export const korean = {
   ...composeAdviceSentences,
   ...containerSentences,
   ...dockerSentences,
+  ...firstGuessSentences,
+  ...viewSentences,
+  ...effectSentences,
 } as const;
 
 /** The compiler prints this name for a missing sentence. Without `Extract`, it would list all sentences instead. */

@@ -1,0 +1,2 @@
+/** The answers to what a new user guesses. */
+export const firstGuessSentences = {} as const;
