@@ -1,4 +1,4 @@
-import { type Command, InvalidArgumentError, Option } from 'commander';
+import { Argument, type Command, InvalidArgumentError, Option } from 'commander';
 import { topicFilter } from '../base/jvm/topicFilter';
 import { parsePartitionName, type TopicPartition } from '../base/protocol/topicPartition';
 import { languageCodes } from '../base/text/language';
@@ -62,6 +62,13 @@ export function topicPattern(text: string): TopicPattern {
   const filter = topicFilter(text);
   if (!filter.ok) throw invalidValue(filter.error.message);
   return { text, matches: filter.value.matches };
+}
+
+/** The argument of a view. `selectionOf` decides what it names. */
+export function selectionArgument(name = '[topic-or-partition]'): Argument {
+  return new Argument(name, 'such as orders or orders-0; also topics with commas, or a regular expression').argParser(
+    topicPattern,
+  );
 }
 
 const maxAfterMs = 365 * 24 * 3_600_000;
