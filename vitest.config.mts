@@ -1,7 +1,6 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { defineConfig, type ViteUserConfig } from 'vitest/config';
 import { compiledSources } from './test/compiledSources.mts';
+import { requestedLongTests } from './test/requestedLongTests.mts';
 import { SlowestFirst } from './test/slowestFirst.mts';
 import { sqlitePackage } from './test/sqlitePackage.mjs';
 
@@ -14,25 +13,14 @@ delete process.env.NODE_EXTRA_CA_CERTS;
 /** `npm run test:full` runs these files, and `npm test` does not. They are slower, or need more than Node and bash. */
 const fullTests = ['test/**/*.full.test.ts'];
 
-/** Only `npm run test:long` runs these files. */
+/** These files take up to hours, so they run only on request. */
 const longTests = ['test/**/*.long.test.ts'];
 
 /** These files of `test:full` replace a module or measure the peak memory, so they share no process with others. */
 export const isolatedTests = ['test/storage/sessions/runaway.full.test.ts', 'test/property/oddArguments.full.test.ts'];
 
-const otherProjectsTests = [...fullTests, ...longTests];
-
-/** A file is no unit test if it imports something that runs programs, measures time or makes random input. */
-const slowImport =
-  /from '(?:fast-check|.*\/(?:childProcess\.mjs|sandbox|replayShell|console|clusterPlayer|soon|testSavedFiles))';/;
-
-const unitTests = ['base', 'sim', 'host', 'storage', 'kafka']
-  .flatMap((group) =>
-    readdirSync(join(import.meta.dirname, 'test', group), { recursive: true, encoding: 'utf8' })
-      .filter((path) => path.endsWith('.test.ts'))
-      .map((path) => `test/${group}/${path}`),
-  )
-  .filter((path) => !slowImport.test(readFileSync(join(import.meta.dirname, path), 'utf8')));
+const isLong = process.env.KAFKA_LAB_LONG === '1';
+const requestedLong = isLong ? longTests : requestedLongTests(process.argv.slice(2));
 
 export function project(name: string, { exclude = [], ...settings }: NonNullable<ViteUserConfig['test']>) {
   return {
@@ -43,8 +31,7 @@ export function project(name: string, { exclude = [], ...settings }: NonNullable
       name,
       // macOS writes ._NAME beside NAME in archives and on shared disks.
       exclude: ['**/._*', ...exclude],
-      globalSetup: ['test/build.ts'],
-      setupFiles: ['test/useNodeHost.ts', 'test/seed.ts', 'test/reportFailures.ts'],
+      setupFiles: ['test/useBuild.ts', 'test/useNodeHost.ts', 'test/seed.ts', 'test/reportFailures.ts'],
       // Test files share a process, because loading the sources takes longer than most files' tests.
       isolate: false,
       // kafkajs sets a negative timeout, and a test provokes our own warning.
@@ -62,19 +49,18 @@ export function project(name: string, { exclude = [], ...settings }: NonNullable
 
 export default defineConfig({
   test: {
-    globalSetup: ['test/tempFolder.ts'],
+    globalSetup: ['test/tempFolder.ts', isLong ? 'test/buildFirst.ts' : 'test/build.ts'],
     reporters: ['./test/quietReporter.ts'],
     // The stress tests print their figures also when they pass.
-    silent: process.env.KAFKA_LAB_LONG === '1' ? false : 'passed-only',
+    silent: isLong ? false : 'passed-only',
     // By default, Vitest leaves one core unused. On a machine with two cores, that is half of them.
     maxWorkers: '100%',
     sequence: { sequencer: SlowestFirst },
     projects: [
-      project('unit', { include: unitTests, exclude: otherProjectsTests, globalSetup: [] }),
-      project('program', { include: ['test/**/*.test.ts'], exclude: [...unitTests, ...otherProjectsTests] }),
+      project('program', { include: ['test/**/*.test.ts'], exclude: [...fullTests, ...longTests] }),
       project('isolated', { include: isolatedTests, isolate: true }),
       project('full', { include: fullTests, exclude: isolatedTests }),
-      project('long', { include: longTests, isolate: true }),
+      ...(requestedLong.length > 0 ? [project('long', { include: requestedLong, isolate: true })] : []),
     ],
   },
 });

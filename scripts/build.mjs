@@ -3,6 +3,7 @@ import { chmodSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
+import { beginBuild } from './build/fingerprint.mjs';
 import { jqSource, writeJq } from './build/jq.mjs';
 import { writeJustBash } from './build/justBash.mjs';
 import { writeKafkaClient } from './build/kafkaClient.mjs';
@@ -20,6 +21,7 @@ import { buildWithUsedSentences } from './build/usedSentences.mjs';
 // chalk, cli-table3 and inquirer are the exception: they are bundled, and also in `dependencies`. just-bash is pinned,
 // because the shell reads its private table. jq-wasm is pinned, because the shell replaces some of its system calls.
 
+const finishBuild = beginBuild('.');
 mkdirSync('dist', { recursive: true });
 await writePassageTypes();
 const [modules, page, clientPaths, shellPaths] = await Promise.all([
@@ -60,3 +62,4 @@ await rm('dist/cache', { recursive: true, force: true });
 chmodSync('dist', 0o755);
 for (const name of ['modules.js', 'debugging.cjs', 'sources.json.gz', 'page.js', 'page.css'])
   chmodSync(`dist/${name}`, 0o644);
+finishBuild();

@@ -1,23 +1,51 @@
 // Vitest's own loader turns each use of an import into the call of a getter, which makes the simulation much slower.
 // So the tests get a compiled copy of src, which Node loads by itself.
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { buildSync } from 'esbuild';
+import { build } from 'esbuild';
 import type { Plugin } from 'vitest/config';
+import { filesAt, fingerprintOf } from '../scripts/build/fingerprint.mjs';
 import { sqlitePackage } from './sqlitePackage.mjs';
 
-const sourceFolder = resolve(import.meta.dirname, '../src');
-const copyFolder = resolve(import.meta.dirname, '../node_modules/.cache/kafka-lab', `src-${sqlitePackage}`);
+const projectFolder = resolve(import.meta.dirname, '..');
+const copyFolderIn = (project: string) => join(project, 'node_modules/.cache/kafka-lab', `src-${sqlitePackage}`);
 
-let isCompiled = false;
-
-function compileOnce(): void {
-  if (isCompiled) return;
-  isCompiled = true;
-  const { outputFiles } = buildSync({
-    entryPoints: readdirSync(sourceFolder, { recursive: true, encoding: 'utf8' })
-      .filter((name) => /(?<!\.d)\.tsx?$/.test(name) && !basename(name).startsWith('.'))
-      .map((name) => join(sourceFolder, name)),
+/**
+ * Brings the copy up to date, and returns the sources that it has compiled. Each compiled file ends with a hash of what
+ * it was made from, so an interrupted run leaves nothing that looks current.
+ */
+export async function compileChanges(project: string): Promise<string[]> {
+  const [sourceFolder, copyFolder] = [join(project, 'src'), copyFolderIn(project)];
+  const names = filesAt(sourceFolder, '.');
+  const configs = names.filter((name) => basename(name) === 'tsconfig.json').map((name) => `src/${name}`);
+  const settings = fingerprintOf(project, [
+    'package-lock.json',
+    'test/compiledSources.mts',
+    'tsconfig.json',
+    ...configs,
+  ]);
+  const sources = new Map(
+    names
+      .filter((name) => /(?<!\.d)\.tsx?$/.test(name))
+      .map((name) => {
+        const text = readFileSync(join(sourceFolder, name));
+        const stamp = `// ${createHash('sha1').update(settings).update(name).update(text).digest('hex')}\n`;
+        return [join(copyFolder, name.replace(/tsx?$/, 'mjs')), { name, text, stamp }];
+      }),
+  );
+  for (const name of filesAt(copyFolder, '.')) {
+    if (!sources.has(join(copyFolder, name))) rmSync(join(copyFolder, name), { force: true });
+  }
+  const changed = new Map(
+    [...sources]
+      .filter(([path, { stamp }]) => !existsSync(path) || !readFileSync(path, 'latin1').endsWith(stamp))
+      .map(([, source]) => [join(sourceFolder, source.name), source]),
+  );
+  if (changed.size === 0) return [];
+  const { outputFiles } = await build({
+    entryPoints: [...changed.keys()],
+    outbase: sourceFolder,
     outdir: copyFolder,
     outExtension: { '.js': '.mjs' },
     format: 'esm',
@@ -29,11 +57,16 @@ function compileOnce(): void {
     logOverride: { 'unsupported-require-call': 'silent' },
   });
   for (const { path, text } of outputFiles) {
-    const code = forNode(text);
-    if (existsSync(path) && readFileSync(path, 'utf8') === code) continue;
+    const source = sources.get(path)!;
+    // An editor may have saved the file since it was hashed.
+    const stamp = readFileSync(join(sourceFolder, source.name)).equals(source.text) ? source.stamp : '';
+    // Another run may load the file at any time.
+    const draft = join(dirname(path), `.${process.pid}`);
     mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, code);
+    writeFileSync(draft, forNode(text) + stamp);
+    renameSync(draft, path);
   }
+  return [...changed.values()].map(({ name }) => name);
 }
 
 /**
@@ -49,14 +82,20 @@ function forNode(code: string): string {
   return `import { createRequire } from 'node:module'; const require = createRequire(import.meta.url); ${withPaths}`;
 }
 
+/** All projects of a run share one copy. */
+let compiling: Promise<unknown> | undefined;
+
 /** Leads the tests' imports of src to the copy. */
 export const compiledSources: Plugin = {
   name: 'compiled-sources',
   enforce: 'pre',
-  config: compileOnce,
+  async config() {
+    compiling ??= compileChanges(projectFolder);
+    await compiling;
+  },
   resolveId(source, importer) {
     if (!source.startsWith('.') || importer === undefined) return undefined;
-    const name = relative(sourceFolder, resolve(dirname(importer), source));
-    return name.startsWith('..') ? undefined : join(copyFolder, `${name}.mjs`);
+    const name = relative(join(projectFolder, 'src'), resolve(dirname(importer), source));
+    return name.startsWith('..') ? undefined : join(copyFolderIn(projectFolder), `${name}.mjs`);
   },
 };

@@ -14,6 +14,6 @@ export async function writePassageTypes() {
   /** @type {typeof import('./passageTypes')} */
   const { passageTypes } = await import(`data:text/javascript,${encodeURIComponent(outputFiles[0]?.text ?? '')}`);
   const text = passageTypes({ list: (folder) => readdirSync(folder), readText: (file) => readFileSync(file, 'utf8') });
-  // The tests build again if a source is newer than the build.
+  // A test may read the sources during a build.
   if (!existsSync(path) || readFileSync(path, 'utf8') !== text) writeFileSync(path, text);
 }

@@ -4,5 +4,8 @@ import { project } from '../../vitest.config.mts';
 
 export default defineConfig({
   root: resolve(import.meta.dirname, '../..'),
-  ...project('mutants', { include: ['test/mutants/worker.ts'], globalSetup: ['test/tempFolder.ts', 'test/build.ts'] }),
+  ...project('mutants', {
+    include: ['test/mutants/worker.ts'],
+    globalSetup: ['test/tempFolder.ts', 'test/buildFirst.ts'],
+  }),
 });

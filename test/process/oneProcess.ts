@@ -1,16 +1,12 @@
 import { chownSync, mkdtempSync, openSync, readSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { ToolCall, ToolResult } from '../../src/host/interfaces/shell';
+import { withoutBuild } from '../buildOnDemand';
 import { execFileSync, lateText, programLimitMs, spawn } from '../childProcess.mjs';
-import { sqlitePackage } from '../sqlitePackage.mjs';
 import type { ResourceUsage } from './answering';
-
-const cacheFolder = resolve(import.meta.dirname, '../../node_modules/.cache/kafka-lab');
-
-/** The bundle of answering.ts, which is built before all tests. Each SQLite package needs its own. */
-export const answeringFile = join(cacheFolder, `answering-${sqlitePackage}.cjs`);
+import { bundleAnswering } from './answeringBundle';
 
 /** A child process, and the file descriptors of the two named pipes to it. */
 interface Pipes {
@@ -55,7 +51,9 @@ export function answerInOneProcess(
   limitMs = programLimitMs,
 ): ToolResult & { readonly used: ResourceUsage } {
   const settingsKey = JSON.stringify(settings);
-  const pipes = processes.get(settingsKey) ?? startAnswering(settings);
+  // The child builds dist when a command needs it. Another user cannot do that, and a measured command must not.
+  const start = () => (settingsKey === '{}' ? withoutBuild(() => startAnswering(settings)) : startAnswering(settings));
+  const pipes = processes.get(settingsKey) ?? start();
   processes.set(settingsKey, pipes);
   watchdog ??= new Worker(watchdogCode, { eval: true, execArgv: [] });
   watchdog.unref();
@@ -92,7 +90,7 @@ function startAnswering({ uid, options = '' }: ProcessSettings): Pipes {
   execFileSync('mkfifo', [asked, answered]);
   if (uid !== undefined) for (const path of [folder, asked, answered]) chownSync(path, uid, uid);
   const { KAFKA_LAB_DEBUG: _, NO_COLOR: __, FORCE_COLOR: ___, ...environment } = process.env;
-  const child = spawn(process.execPath, [answeringFile, asked, answered], {
+  const child = spawn(process.execPath, [bundleAnswering(), asked, answered], {
     env: { ...environment, NODE_OPTIONS: options },
     stdio: ['ignore', 'ignore', 'inherit'],
     ...(uid !== undefined && { uid, gid: uid, cwd: '/' }),

@@ -31,7 +31,10 @@ describe('sentences in two languages', () => {
   test('are all used', () => {
     // The search must find these too. The last three fit template literals of the code, such as `{0} is ${state}`.
     const madeUp = ['Purple elephants dance on the moon', '{0} is purple', 'Elephants of {0}', '{0} elephants'];
-    expect(unusedSentences([...Object.keys(korean), ...madeUp])).toEqual(madeUp);
+    const unused = unusedSentences([...Object.keys(korean), ...madeUp]);
+    expect(unused.slice(-madeUp.length)).toEqual(madeUp);
+    const advice = 'No code uses these sentences. Reword or remove them in src/base/text/korean';
+    expect(unused.slice(0, -madeUp.length), advice).toEqual([]);
   });
 
   test('a Korean particle fits the word before it, also after digits and Latin letters', () => {
