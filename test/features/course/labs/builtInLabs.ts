@@ -2,7 +2,6 @@ import { createHash } from 'node:crypto';
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { isLong } from '../../../long';
 import { projectFolder, Sandbox } from '../../../process/sandbox';
 import { namesIn } from '../../../projectFiles';
 import { hasFailedToShow, showingCommands, statusCommand } from '../../../showing';
@@ -17,23 +16,18 @@ export const originals = files.filter((name) => !translations.includes(name));
 /** `npm test` lints these files, and `npm run test:full` the others. */
 export const sampleFiles = ['06-falling-behind.md', '06-falling-behind.ko.md', '12-controller-in-zookeeper.md'];
 
-/**
- * Defines a test for each file. `lab lint` runs the lab, its checks and hints, and the detours. A long run then shows
- * each cluster of each variant. Other runs show every second cluster of the last variant, from the end.
- */
-export function testLint(names: readonly string[]): void {
+/** Defines a test for each file. `lab lint` runs the lab, its checks and hints, and the detours. */
+export function testLint(names: readonly string[], { showsEveryVariant = false } = {}): void {
   const sandbox = new Sandbox();
   afterAll(() => sandbox.remove());
 
-  test.each(names)('%s works as written, and its clusters can be shown', (name) => {
+  test.each(names)('%s works as written, and its cluster can be shown after each step', (name) => {
     const steps = join(sandbox.folder, name);
     const answer = sandbox.run(['kafka-lab', 'lab', 'lint', join(labsFolder, name)], { STEPS_FOLDER: steps });
     expect(answer).toMatchObject({ stderr: '', exitCode: 0 });
     if (translations.includes(name)) return;
-    const scenarios = pathsIn(steps).slice(isLong ? 0 : -1);
-    const homes = [...withDifferentClusters(scenarios.flatMap(pathsIn))];
-    for (const home of homes.toReversed().filter((_, index) => isLong || index % 2 === 0))
-      expectToBeShown(sandbox, home);
+    const scenarios = pathsIn(steps).slice(showsEveryVariant ? 0 : -1);
+    for (const home of withDifferentClusters(scenarios.flatMap(pathsIn))) expectToBeShown(sandbox, home);
     rmSync(steps, { recursive: true });
   });
 }
