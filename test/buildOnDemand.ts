@@ -1,6 +1,6 @@
 // Most tests call the sources, and need no build. So if dist is outdated, a test process watches Node's own functions.
 // It builds just before it reads a file in dist or starts a program, because any program may start kafka-lab.
-import { syncBuiltinESMExports } from 'node:module';
+import { Module, syncBuiltinESMExports } from 'node:module';
 import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isBuilt } from '../scripts/build/fingerprint.mjs';
@@ -58,6 +58,7 @@ export function buildBeforeUse(project: string): void {
   const functionsOf = (owner: object) =>
     Object.keys(owner).filter((name) => /^[a-z]/.test(name) && typeof owner[name] === 'function');
   for (const owner of [fs, fs.promises]) watch(owner, functionsOf(owner), isInDist);
+  watch(Module.prototype, ['require'], (name) => name === 'kafka-lab' || isInDist(name));
   watch(childProcess, ['execFileSync', 'execSync', 'spawnSync'], () => true);
   // All other functions of node:child_process call this method.
   watch(childProcess.ChildProcess.prototype, ['spawn'], () => true);

@@ -127,6 +127,7 @@ describe('a test process with an outdated dist', () => {
       import { beginBuild } from '../fingerprint.mjs';
       const finish = beginBuild('.');
       fs.appendFileSync('builds', 'x');
+      fs.writeFileSync('dist/api.cjs', "module.exports = 'new';");
       setTimeout(() => { fs.writeFileSync('dist/modules.js', 'new'); finish(); }, 100);`,
     );
   });
@@ -134,6 +135,7 @@ describe('a test process with an outdated dist', () => {
   async function run(expression: string): Promise<string> {
     const code = `import { readFileSync, promises } from 'node:fs';
       import { execSync, spawn } from 'node:child_process';
+      import { createRequire } from 'node:module';
       import { buildBeforeUse } from './onDemand.mjs';
       buildBeforeUse(process.cwd());
       process.stdout.write(${expression});`;
@@ -154,6 +156,12 @@ describe('a test process with an outdated dist', () => {
     "(await spawn('cat', ['dist/modules.js']).stdout.toArray())[0]",
   ])('builds before %s', async (expression) => {
     expect(await run(expression)).toBe('new');
+  });
+
+  test('builds before it loads the package by its name', async () => {
+    write('package.json', '{ "name": "kafka-lab", "exports": "./dist/api.cjs" }');
+    write('dist/api.cjs', "module.exports = 'old';");
+    expect(await run("createRequire(import.meta.url)('kafka-lab')")).toBe('new');
   });
 
   test('shares one build with other processes', async () => {
