@@ -40,8 +40,8 @@ const forCommands = [
 ];
 
 /**
- * What each folder of src may import (see docs/ARCHITECTURE.md): a group, a folder or a file. The files directly in
- * src connect everything and are not in the table. Every folder may import the files that lie directly in base.
+ * What each folder of src may import (see docs/ARCHITECTURE.md): a group, a folder or a file. Every folder may
+ * import the files that lie directly in base.
  */
 const allowedImports: Readonly<Record<string, readonly string[]>> = {
   base: [],
@@ -91,6 +91,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     ...inSim('broker', 'cluster', 'coordinators/internalTopics', 'metrics', 'model', 'story', 'timers', 'zookeeper'),
     'host',
     ...clusterFiles,
+    'storage/store/connection',
     'storage/store/heldFile',
     'storage/store/sqliteStore',
   ],
@@ -242,6 +243,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'features/common/wire/brokerConnection',
     'features/operations/servers/brokerLogs',
     'features/operations/snapshots/transfer',
+    'storage/store/keptFile',
   ],
   'features/course/share': [
     ...forCommands,
@@ -709,7 +711,7 @@ function isIn(path: string, places: readonly string[]): boolean {
   return places.some((place) => path.replace(/\.tsx?$/, '') === place || path.startsWith(`${place}/`));
 }
 
-/** The row of `allowedImports` for a file. Empty for a file directly in src. */
+/** The row of `allowedImports` for a file. */
 function folderOf(path: string): string {
   for (const names = path.replace(/\.tsx?$/, '').split('/'); names.length > 2; names.pop())
     if (names.join('/') in allowedImports) return names.join('/');

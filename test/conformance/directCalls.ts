@@ -1,8 +1,9 @@
+import { join } from 'node:path';
 import { splitShellWords } from '../../src/base/text/typedWords';
 import { runCaptured } from '../../src/entry/commands';
 import { innerCommandState } from '../../src/host/process/commandState';
-import { useKeptFile } from '../../src/storage/sessions/openSessions';
-import { KeptFile } from '../../src/storage/store/sqliteStore';
+import { clusterFileIn, homeFolderName } from '../../src/storage/locations/clusterPaths';
+import { KeptFile } from '../../src/storage/store/keptFile';
 import { type Answer, answerOf, type ReplayShell } from './replayShell';
 
 const frequentTool = /^kafka-(?:topics|configs|consumer-groups|get-offsets|leader-election|reassign-partitions)\.sh /;
@@ -12,10 +13,12 @@ const changesShell = /(?<![\w-])(?:cd|export|eval|source) |\(\)|& |&$/;
 
 /** Runs plain calls of frequent tools on an open file, because bash and the opening take longer than the tools. */
 export class DirectCalls {
-  private readonly file = new KeptFile();
+  private readonly file: KeptFile;
   private isShellChanged = false;
 
-  constructor(private readonly shell: ReplayShell) {}
+  constructor(private readonly shell: ReplayShell) {
+    this.file = new KeptFile(clusterFileIn(join(shell.workFolder, homeFolderName)));
+  }
 
   async run(command: string, stdin = ''): Promise<Answer> {
     if (this.isShellChanged || !frequentTool.test(command) || !plainWords.test(command)) {
@@ -26,7 +29,7 @@ export class DirectCalls {
     const [script, ...argv] = splitShellWords(command).words;
     const environment = { ...process.env, KAFKA_LAB_HOME: '', KAFKA_LAB_FROM: '' };
     const state = innerCommandState({ folder: this.shell.workFolder, environment, ownsProcess: false });
-    useKeptFile(state, this.file);
+    this.file.keep();
     const call = { name: script!.replace('.sh', ''), argv, input: Buffer.from(stdin) };
     const { texts, exitCode } = await runCaptured(state, call);
     const textOf = (wanted: number) => texts.map(({ stream, text }) => (stream === wanted ? text : '')).join('');

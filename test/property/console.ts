@@ -12,8 +12,8 @@ import { Output } from '../../src/host/terminal/output';
 import { capturingStreams } from '../../src/host/terminal/streams';
 import type { ClusterSession } from '../../src/storage/sessions/clusterSession';
 import { EndlessEventsGuard } from '../../src/storage/sessions/endlessEvents';
-import { closeSessions, useKeptFile, withSession } from '../../src/storage/sessions/openSessions';
-import { KeptFile } from '../../src/storage/store/sqliteStore';
+import { closeSessions, withSession } from '../../src/storage/sessions/openSessions';
+import { KeptFile } from '../../src/storage/store/keptFile';
 import { mustBeChecked } from '../uncheckedFailures';
 
 const ignoredOutput = new Output(() => undefined);
@@ -38,7 +38,7 @@ export class Console {
   readonly file = join(this.home, 'cluster.db');
   /** The real time that the commands see, ms. */
   wallMs = Date.UTC(2026, 5, 1);
-  private readonly keptFile = new KeptFile();
+  private readonly keptFile = new KeptFile(this.file);
 
   /**
    * @param virtualFile provides the text when a tool reads a path that starts with "plan:", so that no file is needed
@@ -139,7 +139,7 @@ export class Console {
       readFile: (path) => (path.startsWith('plan:') ? toBytes(this.virtualFile(path)) : readFileFromDisk(path)),
     };
     if (needsClosedFile.test(line)) this.keptFile.close();
-    else useKeptFile(state, this.keptFile);
+    else this.keptFile.keep();
     return state;
   }
 

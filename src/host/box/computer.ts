@@ -17,9 +17,11 @@ export class SimulatedComputer {
   readonly commands = new WeakSet<CommandState>();
   private readonly host: Host;
 
+  /** @param release see `mountedFiles` */
   constructor(
     private readonly layout: Layout,
     private readonly environment: Environment,
+    release?: (realPath: string) => void,
   ) {
     const outer = currentHost();
     let shell: Shell | undefined;
@@ -28,7 +30,7 @@ export class SimulatedComputer {
       isInstalled: outer.isInstalled,
       packageFolder: this.mounts.packageFolder,
       paths: posixPaths,
-      files: mountedFiles(outer, this.mounts),
+      files: mountedFiles(outer, this.mounts, release),
       databases: mountedDatabases(outer, this.mounts),
       processes: this.ownProcesses(outer.processes),
       user: { id: undefined, name: 'learner', homeFolder: layout.home, tempFolder: '/tmp' },

@@ -4,12 +4,16 @@ import type { FileSystem } from '../interfaces/files';
 import { posixPaths } from '../memory/posixPaths';
 import type { Mounts } from './mounts';
 
-/** The files of a simulated computer. No result and no error has a real path. */
-export function mountedFiles({ files, paths }: Host, mounts: Mounts): FileSystem {
+/**
+ * The files of a simulated computer. No result and no error has a real path.
+ * @param release gets each real path that is about to be changed or listed, so that an open file there can be closed
+ */
+export function mountedFiles({ files, paths }: Host, mounts: Mounts, release?: (real: string) => void): FileSystem {
   const at =
     (use: Parameters<Mounts['real']>[1]) =>
     <T>(path: string, action: (real: string) => T): T => {
       const real = mounts.real(path, use);
+      if (use === 'write') release?.(real);
       try {
         return action(real);
       } catch (error) {
@@ -40,7 +44,10 @@ export function mountedFiles({ files, paths }: Host, mounts: Mounts): FileSystem
     remove: (path) => writing(path, (real) => files.remove(real)),
     removeIfExists: (path) => writing(path, (real) => files.removeIfExists(real)),
     list: (folder, options) => {
-      const names = reading(folder, (real) => files.list(real, options));
+      const names = reading(folder, (real) => {
+        release?.(real);
+        return files.list(real, options);
+      });
       return names.map((name) => name.replaceAll(paths.sep, '/')).sort();
     },
     makeFolder: (path, options) =>

@@ -9,8 +9,9 @@ import { wallClock } from '../../host/process/wallClock';
 import type { Output } from '../../host/terminal/output';
 import { foregroundFolderOf, homeOf } from '../locations/clusterPaths';
 import { requireCluster } from '../store/clusterFile';
+import { releaseKeptFiles } from '../store/connection';
 import { HeldFile } from '../store/heldFile';
-import { type KeptFile, openStore } from '../store/sqliteStore';
+import { openStore } from '../store/sqliteStore';
 import { ClusterSession } from './clusterSession';
 import { CommandRecorder } from './commandRecorder';
 import { followScripts } from './foregroundNodes';
@@ -22,13 +23,6 @@ const openFiles = new Map<ClusterSession, { readonly path: string; readonly comm
 
 /** A command prints times in the zone of the cluster that it has opened. */
 const timeZones = new WeakMap<CommandState, string>();
-
-const keptFiles = new WeakMap<CommandState, KeptFile>();
-
-/** Lets a command use a file that stays open after it. The command must not replace the file, or open another one. */
-export function useKeptFile(command: CommandState, file: KeptFile): void {
-  keptFiles.set(command, file);
-}
 
 const heldFiles = new WeakMap<CommandState, HeldFile>();
 
@@ -102,12 +96,11 @@ export function openSessions(): readonly ClusterSession[] {
  */
 export function openSession(path: string, output: Output, words?: readonly string[]): ClusterSession {
   const command = currentCommand();
-  const keptFile = keptFiles.get(command);
   const heldFile = heldFiles.get(command)?.path === path ? heldFiles.get(command) : undefined;
-  if (!keptFile?.isOpen && !heldFile) checkFile(path, command);
+  if (!heldFile) checkFile(path, command);
   try {
     followForegroundScripts(path, output);
-    const store = heldFile?.openStore() ?? keptFile?.openStore(path) ?? openStore(path);
+    const store = heldFile?.openStore() ?? openStore(path);
     const hooks = {
       recorder: words && (recorders.get(command) ?? new CommandRecorder(words)),
       replay: replays.get(command),
@@ -132,7 +125,7 @@ export function openSession(path: string, output: Output, words?: readonly strin
 /** Gives the nodes of scripts in the foreground the state of their processes. A long command repeats this. */
 export function followForegroundScripts(path: string, output: Output): void {
   const command = currentCommand();
-  if (keptFiles.has(command) || heldFiles.get(command)?.path === path || replays.has(command)) return;
+  if (heldFiles.get(command)?.path === path || replays.has(command)) return;
   if (!fileSystem().exists(foregroundFolderOf(path))) return;
   followScripts(path, (words, untilMs) => {
     const store = openStore(path);
@@ -169,7 +162,12 @@ export function closeSessions(): void {
 
 /** Closes the sessions of commands that are being killed. Their next use of a session throws. */
 export function closeSessionsOf(isKilled: (command: CommandState, path: string) => boolean): void {
-  for (const [session, { command, path }] of openFiles) if (isKilled(command, path)) close(session);
+  for (const [session, { command, path }] of openFiles) {
+    if (!isKilled(command, path)) continue;
+    // The killed command must lose its connection, so no later command may get it.
+    releaseKeptFiles();
+    close(session);
+  }
 }
 
 function close(session: ClusterSession): void {

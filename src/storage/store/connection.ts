@@ -1,3 +1,4 @@
+import { currentHost } from '../../host/host';
 import type { Connection, Statement } from '../../host/interfaces/databases';
 import { countWork } from '../../host/process/workCount';
 import { CachedReads } from './cachedReads';
@@ -8,6 +9,32 @@ interface ConnectionData {
 }
 
 const dataOfConnections = new WeakMap<Connection, ConnectionData>();
+
+export interface LentConnection {
+  readonly db: Connection;
+  /** Call it in place of `db.close`. */
+  readonly giveBack: () => void;
+}
+
+/** What a store needs of a KeptFile. Most processes have none, and do not load its code. */
+export interface ConnectionKeeper {
+  /** @param path the file's path for the current command @throws ClusterFileError */
+  lend(path: string): LentConnection;
+  /** Closes the file now, or when the commands that use it end. A later command opens it again. */
+  release(): void;
+}
+
+/** By the `realNameOf` their files. */
+export const connectionKeepers = new Map<string, ConnectionKeeper>();
+
+/** A name that is the same on each simulated computer that has the file. */
+export function realNameOf(path: string): string {
+  return currentHost().databases.nameInSql?.(path) ?? path;
+}
+
+export function releaseKeptFiles(): void {
+  for (const keeper of connectionKeepers.values()) keeper.release();
+}
 
 /** Some texts depend on their input, and a connection can stay open for hours. */
 const maxPrepared = 500;

@@ -1,4 +1,4 @@
-import { succeeds, unlessThrown } from '../../base/unlessFailed';
+import { succeeds, unlessFailed, unlessThrown } from '../../base/unlessFailed';
 import { useAndClose } from '../../base/useAndClose';
 import {
   ClusterFileError,
@@ -17,6 +17,7 @@ import { currentHost, fileSystem } from '../../host/host';
 import type { Connection } from '../../host/interfaces/databases';
 import type { FileLock, SystemError } from '../../host/interfaces/files';
 import { journalMode, journalsOf, pathExists } from './clusterFile';
+import { releaseKeptFiles } from './connection';
 import { schemaVersion } from './fileLayout';
 import { migrate } from './migrations';
 import { keepOldFile } from './oldFile';
@@ -178,6 +179,7 @@ export function withExclusiveLock(
   waitMs = currentHost().databases.isWaitingUseless ? 0 : lockTimeoutMs,
 ): void {
   withFileErrors(path, 'written', () => fileSystem().requireAccess(path, 'write'));
+  releaseKeptFiles();
   for (let waitedMs = 0; ; waitedMs += retryMs) {
     try {
       tryExclusiveLock(path, action);
@@ -292,6 +294,23 @@ export function beginImmediate(db: Connection): void {
 /** Moves all commits from the write-ahead log into the file itself. */
 export function mergeJournal(db: Connection): void {
   db.pragma('wal_checkpoint(TRUNCATE)');
+}
+
+/** Like `mergeJournal`, but it waits for no other connection. Returns whether the write-ahead log is now empty. */
+export function tryToMergeJournal(db: Connection): boolean {
+  const merge = () => {
+    db.exec('PRAGMA busy_timeout = 0');
+    const [result] = db.pragma('wal_checkpoint(TRUNCATE)') as { readonly busy: number; readonly log: number }[];
+    db.exec(`PRAGMA busy_timeout = ${busyTimeoutMs}`);
+    return result?.busy === 0 && result.log === 0;
+  };
+  return unlessFailed(merge) ?? false;
+}
+
+/** Closes a connection, and discards its open transaction. */
+export function closeConnection(db: Connection): void {
+  // An unfinished read keeps the journal open. The next command merges it.
+  unlessFailed(() => db.close());
 }
 
 /** Identifies the file at a path, so that a replacement is noticed. */

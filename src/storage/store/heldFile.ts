@@ -1,7 +1,7 @@
 import { diskFullError, withSqliteErrors } from '../../host/files/fileErrors';
 import { Statements } from './connection';
-import { enlargeCache, openDatabase } from './database';
-import { closeConnection, SqliteStore } from './sqliteStore';
+import { closeConnection, enlargeCache, openDatabase } from './database';
+import { SqliteStore } from './sqliteStore';
 import type { Transactions } from './transactions';
 
 /**

@@ -1,15 +1,15 @@
 import { releaseOf } from '../../base/oldEffects';
 import type { Profile, ProfileId } from '../../base/profiles/profile';
 import { profiles } from '../../base/profiles/profiles';
-import { unlessFailed } from '../../base/unlessFailed';
 import { damagedFileError, withSqliteErrors } from '../../host/files/fileErrors';
+import { fileSystem } from '../../host/host';
 import type { Connection } from '../../host/interfaces/databases';
 import { controllerOf } from '../../sim/cluster/controllers';
 import type { MigrationPhase } from '../../sim/model/records';
 import type { Appender, ClusterStore, UndoRedoResult } from '../../sim/model/store';
 import { journalMode } from './clusterFile';
-import { Statements } from './connection';
-import { memoryDatabase, mergeJournal, openDatabase } from './database';
+import { connectionKeepers, type LentConnection, realNameOf, Statements } from './connection';
+import { closeConnection, memoryDatabase, mergeJournal, openDatabase } from './database';
 import { LatestCommands } from './latestCommands';
 import { Replay } from './replay';
 import { schema } from './schema';
@@ -20,48 +20,22 @@ import { redoCommands, undoCommands } from './undoRedo';
 
 /** Opens a cluster's file (see openDatabase). @throws ClusterFileError */
 export function openStore(path: string): SqliteStore {
-  const db = openDatabase(path);
+  const { db, giveBack } = connect(path);
   try {
-    return new SqliteStore(db, path);
+    return new SqliteStore(db, path, { giveBack });
   } catch (error) {
-    db.close();
+    giveBack();
     throw error;
   }
 }
 
-/**
- * Keeps a cluster's file open from one command to the next, because opening it takes half the time of a short command.
- * Only the connection and its statements remain. Each command gets a new store, with empty caches.
- */
-export class KeptFile {
-  private db: Connection | undefined;
-
-  get isOpen(): boolean {
-    return this.db !== undefined && isIdle(this.db);
-  }
-
-  /** @param path must be the same until `close` @throws ClusterFileError */
-  openStore(path: string): SqliteStore {
-    if (!this.isOpen) this.close();
-    this.db ??= openDatabase(path);
-    return new SqliteStore(this.db, path, { keepsConnection: true });
-  }
-
-  close(): void {
-    if (this.db) closeConnection(this.db);
-    this.db = undefined;
-  }
-}
-
-/** Whether the connection is open, and has no unfinished transaction or read. */
-function isIdle(db: Connection): boolean {
-  return unlessFailed(() => !db.exec('').inTransaction) ?? false;
-}
-
-/** Closes a connection, and discards its open transaction. */
-export function closeConnection(db: Connection): void {
-  // An unfinished read keeps the journal open. The next command merges it.
-  unlessFailed(() => db.close());
+function connect(path: string): LentConnection {
+  // A box refuses to name a file outside, and `openDatabase` has the better message for that.
+  const mayBeKept = connectionKeepers.size > 0 && fileSystem().exists(path);
+  const keeper = mayBeKept ? connectionKeepers.get(realNameOf(path)) : undefined;
+  if (keeper) return keeper.lend(path);
+  const db = openDatabase(path);
+  return { db, giveBack: () => closeConnection(db) };
 }
 
 /** Creates a store in memory, lets `fill` write its first records, and returns the bytes for the file at `path`. */
@@ -85,8 +59,8 @@ export function newStoreBytes(
 }
 
 interface StoreOptions {
-  /** `close` leaves an idle connection open. */
-  readonly keepsConnection?: true;
+  /** `close` calls it. Default: it closes the connection. */
+  readonly giveBack?: () => void;
   /** Those of a HeldFile, which also closes the connection. Default: each one is a transaction of SQLite. */
   readonly transactions?: Transactions;
 }
@@ -222,7 +196,8 @@ export class SqliteStore implements ClusterStore {
   /** The last process that closes a file merges the journal (SQLite's write-ahead log) into it. */
   close(): void {
     if (this.isHeld) return;
-    if (!this.options.keepsConnection || !isIdle(this.db)) closeConnection(this.db);
+    if (this.options.giveBack) this.options.giveBack();
+    else closeConnection(this.db);
   }
 
   private dropCaches(): void {

@@ -10,9 +10,8 @@ import { currentCommand, innerCommandState, runWithState } from '../../../host/p
 import { containerFilesVariable, dockerNames } from '../../../host/process/dockerNames';
 import { Output } from '../../../host/terminal/output';
 import type { Streams } from '../../../host/terminal/streams';
-import { homeFolderName } from '../../../storage/locations/clusterPaths';
-import { useKeptFile } from '../../../storage/sessions/openSessions';
-import { KeptFile } from '../../../storage/store/sqliteStore';
+import { clusterFileIn, homeFolderName } from '../../../storage/locations/clusterPaths';
+import { KeptFile } from '../../../storage/store/keptFile';
 import { scriptClockIfReadable } from '../../common/command/scripts/shellClock';
 import { ProgramEnvironment } from '../../common/commandsOnPath/programEnvironment';
 import { clusterKind } from '../../operations/docker/clusterKind';
@@ -86,7 +85,7 @@ class TestCluster implements ClusterMethods {
     XDG_DATA_HOME: this.folder,
     [containerFilesVariable]: join(this.folder, 'container'),
   };
-  private readonly keptFile = new KeptFile();
+  private readonly keptFile = new KeptFile(clusterFileIn(join(this.folder, homeFolderName)));
   private ports: ClusterPorts | undefined;
   /** Once it exists, other processes may replace the cluster's file. So the file is not kept open between calls. */
   private programs: ProgramEnvironment | undefined;
@@ -101,7 +100,9 @@ class TestCluster implements ClusterMethods {
     private readonly language: Language | undefined,
     private readonly throwOnFailure: boolean,
     private readonly warn: Warn,
-  ) {}
+  ) {
+    this.keptFile.keep();
+  }
 
   async run(command: Parameters<Cluster['run']>[0], options: RunOptions = {}): Promise<RunResult> {
     const language = options?.language ?? this.language;
@@ -140,6 +141,7 @@ class TestCluster implements ClusterMethods {
       };
       const folder = join(this.folder, 'commands');
       this.programs ??= new ProgramEnvironment(folder, this.support.programs, variables, this.ownVariables);
+      this.keptFile.close();
       if (!this.isRunning) this.prepareForPrograms();
       const TZ = runWithState(this.commandState(), () => scriptClockIfReadable(new Output(() => undefined)))?.timeZone;
       return { ...this.programs.addedTo(callers), ...(TZ && { TZ }) };
@@ -192,7 +194,6 @@ class TestCluster implements ClusterMethods {
 
   private prepareForPrograms(): void {
     if (!this.programs) return;
-    this.keptFile.close();
     this.programs.forgetClockMode();
     const kind = runWithState(this.commandState(), () => clusterKind(new Output(() => undefined)));
     if (kind === 'compose') this.programs.simulateDocker();
@@ -201,7 +202,7 @@ class TestCluster implements ClusterMethods {
   private async runNow(given: CommandState, call: Call & { input: Uint8Array; language: string }): Promise<RunResult> {
     const { computer } = this;
     const state = computer ? { ...given, readFile: (path: string) => readInRun(computer, path) } : given;
-    if (!this.prepareFile(call) && !this.programs) useKeptFile(state, this.keptFile);
+    this.prepareFile(call);
     const { texts, exitCode } = await this.support.runCaptured(state, call);
     await this.ports?.update();
     const textOf = (wanted: 1 | 2) => texts.map(({ stream, text }) => (stream === wanted ? text : '')).join('');
@@ -209,9 +210,7 @@ class TestCluster implements ClusterMethods {
   }
 
   private async shellNow(text: string, options: ShellOptions): Promise<RunResult> {
-    // The tools of a pipeline run at the same time, so they cannot share a connection.
-    this.keptFile.close();
-    this.computer ??= testComputer(this.folder);
+    this.computer ??= testComputer(this.folder, this.keptFile);
     const { processes } = currentHost();
     const outside = this.stateIn({ folder: this.folder, environment: {} }, undefined);
     const runCall = async (call: Call, streams: Streams) => {
@@ -223,16 +222,13 @@ class TestCluster implements ClusterMethods {
     return this.computer.run(() => runTestScript(runCall, text, options));
   }
 
-  /** Closes the cluster's file if the call needs it for itself, and returns whether it does. */
-  private prepareFile({ name, argv }: Call): boolean {
-    const startsServer = name.includes('-server-start');
-    const isDocker = dockerNames.includes(name);
-    // kafka-lab may copy, measure or replace the file. A server that starts in a new directory replaces it too.
-    if (name !== 'kafka-lab' && !startsServer && !isDocker) return false;
-    this.keptFile.close();
-    if (startsServer || (isDocker && argv.includes('up')) || replacesFile.test(argv.join(' ')))
-      this.ports?.releaseFile();
-    return true;
+  /** Closes the cluster's file if the call needs it for itself. A server that starts in a new directory replaces it. */
+  private prepareFile({ name, argv }: Call): void {
+    const startsServer = name.includes('-server-start') || (dockerNames.includes(name) && argv.includes('up'));
+    const isOurs = name === 'kafka-lab' || dockerNames.includes(name);
+    if (!startsServer && !(isOurs && replacesFile.test(argv.join(' ')))) return;
+    this.ports?.releaseFile();
+    this.keptFile.release();
   }
 
   /** The temporary folder has another name in every run. */

@@ -5,6 +5,7 @@ import { join } from '../../../host/paths';
 import { absolutePath, currentCommand } from '../../../host/process/commandState';
 import { containerFilesVariable } from '../../../host/process/dockerNames';
 import { homeFolderName } from '../../../storage/locations/clusterPaths';
+import type { KeptFile } from '../../../storage/store/keptFile';
 
 const home = '/home/learner';
 const dataFolder = '/var/lib/kafka-lab';
@@ -17,7 +18,7 @@ export const clusterVariables = {
 };
 
 /** The computer of `cluster.shell`. @param folder the cluster's temporary folder */
-export function testComputer(folder: string): SimulatedComputer {
+export function testComputer(folder: string, keptFile: KeptFile): SimulatedComputer {
   const mounts = {
     '/': join(folder, 'files'),
     [clusterVariables.KAFKA_LAB_HOME]: join(folder, homeFolderName),
@@ -26,6 +27,7 @@ export function testComputer(folder: string): SimulatedComputer {
   return new SimulatedComputer(
     { home, mounts },
     { HOME: home, USER: 'learner', PATH: '/usr/bin:/bin', LANG: 'C.UTF-8' },
+    keptFile.releaseAt,
   );
 }
 

@@ -18,6 +18,7 @@ import { clusterFileIn, homeFolderName, isPartOfCluster } from '../../../../stor
 import { operatorMarkerIn } from '../../../../storage/locations/operatorFolder';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { closeSessions, closeSessionsOf } from '../../../../storage/sessions/openSessions';
+import { KeptFile } from '../../../../storage/store/keptFile';
 import { shellClocks } from '../../../common/command/scripts/shellClock';
 import { parseDirectCall } from './directCall';
 import { createLabCluster, type LabClusterPlan } from './labCluster';
@@ -28,7 +29,7 @@ import { UnfinishedRun, withRefusal } from './shellRefusal';
 export interface SandboxHost {
   /** Runs a command of this package inside this process. */
   readonly runCall: (call: ToolCall) => Promise<ToolResult>;
-  /** The file is open only while `action` runs. */
+  /** The session is open only while `action` runs. */
   readonly withCluster: <T>(path: string, action: (session: ClusterSession) => T) => T;
   readonly wallClock: () => number;
   readonly packageFolder: string;
@@ -81,6 +82,7 @@ export class Sandbox {
   /** What went wrong in the latest call of a tool. */
   lastProblem: string | undefined;
   private readonly workFolder: string;
+  private readonly keptFile: KeptFile;
   /** Undefined with --shell. */
   private readonly boxed: { readonly box: Box; readonly computer: SimulatedComputer } | undefined;
 
@@ -93,11 +95,15 @@ export class Sandbox {
     this.cluster = clusterFileIn(join(this.workFolder, homeFolderName));
     fileSystem().makeFolder(this.workFolder, { mode: 0o700 });
     const lent = lentHome === undefined ? undefined : { path: lentHome, includes: isPartOfCluster };
+    this.keptFile = new KeptFile(this.cluster);
+    // With --shell, other processes may replace the file. So it is open only during a command.
     if (host.allowsShell) return;
     const box = new Box(folder, lent);
     const mounts = { '/': folder, [shownFolder]: this.workFolder, ...(lent && { [shownLentHome]: lent.path }) };
     const environment = { ...box.environment, HOME: shownFolder };
-    this.boxed = { box, computer: box.run(() => new SimulatedComputer({ home: shownFolder, mounts }, environment)) };
+    const layout = { home: shownFolder, mounts };
+    this.boxed = { box, computer: box.run(() => new SimulatedComputer(layout, environment, this.keptFile.releaseAt)) };
+    this.keptFile.keep();
   }
 
   get allowsShell(): boolean {
@@ -167,6 +173,7 @@ export class Sandbox {
       try {
         return await action(sandbox);
       } finally {
+        sandbox.keptFile.close();
         await sandbox.closeShell();
       }
     });
@@ -230,7 +237,7 @@ export class Sandbox {
 
   /**
    * Copies the cluster's file, and returns a function that restores the copy. A plain file copy is faster, and it is
-   * safe unless a job has the file open.
+   * safe unless a job uses the file.
    */
   checkpoint(fileName: string): () => void {
     const copy = join(this.folder, fileName);
@@ -239,6 +246,7 @@ export class Sandbox {
     return () => {
       this.startedShell?.abandonJobs?.();
       closeSessionsOf((command, path) => this.boxed?.computer.commands.has(command) ?? path === this.cluster);
+      this.keptFile.release();
       fileSystem().copy(copy, this.cluster);
     };
   }
