@@ -1,5 +1,6 @@
 import { appendFileSync } from 'node:fs';
 import { DefaultReporter, type TestCase, type TestModule, type TestSpecification } from 'vitest/node';
+import { storeDurations } from './durations.mts';
 import { isLong } from './long';
 
 /** Without a terminal, a run reports its progress this many times. */
@@ -13,6 +14,19 @@ function listSkippedTests(module: TestModule): void {
     const name = parent.type === 'suite' && parent.state() === 'skipped' ? parent.fullName : fullName;
     appendFileSync(file, `${module.relativeModuleId}: ${name}\n`);
   }
+}
+
+/** With DURATIONS_FILE, a run stores how long its files took. A file that fails may have ended early. */
+function recordDurations(modules: readonly TestModule[]): void {
+  const file = process.env.DURATIONS_FILE;
+  if (!file) return;
+  const entries = modules
+    .filter((module) => module.state() === 'passed')
+    .map((module) => {
+      const { collectDuration, duration } = module.diagnostic();
+      return [module.relativeModuleId, (collectDuration + duration) / 1000];
+    });
+  storeDurations(file, Object.fromEntries(entries));
 }
 
 /** Prints the progress and the summary of a run, and details only for the tests that fail. */
@@ -35,6 +49,11 @@ export default class QuietReporter extends DefaultReporter {
     if (this.endedFiles % Math.ceil(this.files / progressLines) === 0) {
       this.log(`${this.endedFiles} of ${this.files} test files have run`);
     }
+  }
+
+  override onTestRunEnd(...result: Parameters<DefaultReporter['onTestRunEnd']>): void {
+    super.onTestRunEnd(...result);
+    recordDurations(result[0]);
   }
 
   protected override printTestModule(module: TestModule): void {

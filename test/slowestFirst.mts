@@ -1,23 +1,20 @@
+import { relative } from 'node:path';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { secondsOf, shardsOf } from './durations.mts';
 
-/** These files are short, but take minutes. */
-const slowest = [
-  'labs.full',
-  'translations.full',
-  'drills.full',
-  'clock/timeout.full',
-  'frames/frames.full',
-  'conformance/replay',
-  'conformance/generated',
-  'released/output',
-  'property/commands.full',
-];
-
-/** On a clean clone, Vitest begins with the longest files. A slow one at the end would leave the other cores idle. */
+/** Orders and splits the test files by their stored durations. */
 export class SlowestFirst extends BaseSequencer {
+  private readonly pathOf = ({ moduleId }: TestSpecification) => relative(this.ctx.config.root, moduleId);
+
+  /** A slow file at the end would leave the other cores idle. */
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const isSlow = ({ moduleId }: TestSpecification) =>
-      Number(slowest.some((name) => moduleId.endsWith(`/${name}.test.ts`)));
-    return (await super.sort(files)).toSorted((one, other) => isSlow(other) - isSlow(one));
+    const seconds = (file: TestSpecification) => secondsOf(this.pathOf(file));
+    return (await super.sort(files)).toSorted((one, other) => seconds(other) - seconds(one));
+  }
+
+  override async shard(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const { index, count } = this.ctx.config.shard!;
+    const own = shardsOf(files.map(this.pathOf), count)[index - 1]!;
+    return files.filter((file) => own.includes(this.pathOf(file)));
   }
 }

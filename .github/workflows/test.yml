@@ -14,8 +14,12 @@ jobs:
         os: [ubuntu-latest, macos-latest]
         # Node 20 runs better-sqlite3 12, and Node 24 runs 13.
         node: [20, 24]
+        # test/durations.json gives each shard about the same work.
+        shard: [1/4, 2/4, 3/4, 4/4]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
+    env:
+      SHARD: --shard=${{ matrix.shard }}
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
@@ -26,9 +30,9 @@ jobs:
         if: runner.os == 'Linux'
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - if: runner.os == 'Linux'
-        run: sudo .ci/install && .ci/run
+        run: sudo .ci/install && .ci/run "$SHARD"
       - if: runner.os == 'macOS'
-        run: npm ci && npm test && npm run test:full
+        run: npm ci && npm test -- "$SHARD" && npm run test:full -- "$SHARD"
   windows:
     strategy:
       fail-fast: false
