@@ -37,6 +37,11 @@ const repairArguments: Source = (sources, _, [part, id]) => {
   return part === 'link' ? [...nodes, ...candidatesOf(['controllers', 'zookeeper', 'clients'])] : [];
 };
 
+const topicsAndPartitions = fromCluster((view, prefix) => [
+  ...liveValues.topics(view, prefix),
+  ...liveValues.topicPartitions(view, prefix).filter(({ isPartial }) => !isPartial),
+]);
+
 const openedLinks: Source = ({ links }) => candidatesOf(links?.() ?? []);
 
 /** Sources of the values of options that only one kafka-lab command has. */
@@ -70,6 +75,7 @@ const argumentSources: Readonly<Record<string, Source>> = {
   'broker kill': nodesWhere(isBroker, hasProcess),
   'rehearse lose': nodesWhere(isBroker, hasProcess),
   'broker start': nodesWhere(isBroker, isDown),
+  'broker restart': nodesWhere(isBroker),
   'broker remove': nodesWhere(isBroker),
   'broker config': nodesWhere(isBroker),
   'controller stop': nodesWhere(isController, hasProcess),
@@ -78,11 +84,12 @@ const argumentSources: Readonly<Record<string, Source>> = {
   'controller config': nodesWhere(isController),
   ...faultSources,
   'metadata files': allNodes,
-  explain: fromCluster((view, prefix) => [
-    ...liveValues.topics(view, prefix),
-    ...liveValues.topicPartitions(view, prefix).filter(({ isPartial }) => !isPartial),
-  ]),
-  'replication show': fromCluster(liveValues.topicPartitions),
+  explain: topicsAndPartitions,
+  status: topicsAndPartitions,
+  events: topicsAndPartitions,
+  timeline: topicsAndPartitions,
+  ledger: topicsAndPartitions,
+  'replication show': topicsAndPartitions,
   produce: fromCluster(liveValues.topics),
   tolerance: fromCluster(liveValues.topics),
   'replication load': fromCluster(liveValues.topics),

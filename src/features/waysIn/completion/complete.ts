@@ -17,9 +17,12 @@ export interface TypedLine {
 /** Returns the possible words at the cursor, or 'files' if a file name belongs there. */
 export async function complete(line: TypedLine, sources: CompletionSources): Promise<Completions> {
   const completions = await allCompletions(line, sources);
-  return completions === 'files'
-    ? completions
-    : completions.filter(({ text }) => text.startsWith(line.current) && text !== line.current);
+  if (completions === 'files') return completions;
+  // A complete word stays, as the first candidate. Otherwise a shell would replace "orders" with "orders-dlq".
+  const isTyped = ({ text }: Candidate) => Number(text === line.current);
+  return completions
+    .filter(({ text }) => text.startsWith(line.current))
+    .sort((one, other) => isTyped(other) - isTyped(one));
 }
 
 async function allCompletions({ before, current }: TypedLine, sources: CompletionSources): Promise<Completions> {

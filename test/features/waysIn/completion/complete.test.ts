@@ -43,6 +43,14 @@ async function offered(line: string): Promise<readonly string[]> {
   return text.split('\n').flatMap((each) => (each === '' ? [] : [each.split('\t')[0]!]));
 }
 
+test('a complete word stays the first candidate', async () => {
+  restoreClusterAtEnd();
+  await run('kafka-topics', '--bootstrap-server', 'localhost:9092', '--create', '--topic', 'orders-dlq');
+  expect(await offered('kafka-topics --delete --topic orders')).toEqual(['orders', 'orders-dlq']);
+  expect(await offered('kafka-topics --topic')).toEqual(['--topic', '--topic-id', '--topics-with-overrides']);
+  expect(await offered('kafka-lab broker start')).toEqual(['start']);
+});
+
 describe('Tab offers', () => {
   test.each([
     ['kafka-top', ['kafka-topics']],
@@ -82,9 +90,9 @@ describe('Tab offers', () => {
       'kafka-topics',
       ...'--bootstrap-server localhost:9092 --create --topic wide --partitions 1001'.split(' '),
     );
-    expect(await offered('kafka-lab replication show ')).toEqual(['orders-', 'payments-', 'wide-']);
+    expect(await offered('kafka-lab fault lose-ack ')).toEqual(['orders-', 'payments-', 'wide-']);
     expect(await offered('kafka-lab explain ')).toEqual(['orders', 'payments', 'wide']);
-    expect(await offered('kafka-lab explain wide-100')).toEqual(['wide-1000']);
+    expect(await offered('kafka-lab explain wide-100')).toEqual(['wide-100', 'wide-1000']);
     expect(await offered('kafka-lab explain o')).toEqual(['orders', 'orders-0', 'orders-1']);
   });
 
