@@ -269,7 +269,11 @@ export async function cli(context: CliContext): Promise<number> {
       getOutHelpWidth: () => context.columns ?? defaultHelpWidth,
       getErrHelpWidth: () => context.columns ?? defaultHelpWidth,
       // The error message can suggest any command, so `usageError` gets a second program with all commands.
-      outputError: (text) => failUsage(usageError(text, wholeProgram(context), context)),
+      outputError: (text) => {
+        const { problem, hint } = usageError(text, wholeProgram(context), context);
+        failUsage(problem);
+        if (hint) printHintLine(context.streams, localized(context, hint));
+      },
     })
     .configureHelp(helpWithMainTools(context))
     .hook('preAction', (_, command) => {

@@ -79,6 +79,11 @@ function accepts(target: Argument | Option, value: string | undefined): boolean 
 
 const isFlag = (word: string): boolean => /^-\D/.test(word);
 const pathTo = (command: Command): readonly Command[] => [...(command.parent ? pathTo(command.parent) : []), command];
+/** The names of a command and of its parents, without `kafka-lab`. */
+export const namesOf = (command: Command): readonly string[] =>
+  pathTo(command)
+    .slice(1)
+    .map((each) => each.name());
 const optionsBelow = ({ options, commands }: Command): readonly Option[] => [
   ...options,
   ...commands.flatMap(optionsBelow),

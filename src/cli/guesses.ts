@@ -5,6 +5,7 @@ import type { CliContext } from '../features/common/command/context';
 import { worksNow } from '../features/course/exams/worksNow';
 import { endings, meanings, meaningsAlone } from './meanings';
 import { subcommand, suggestCommands, toolLine, verbLines } from './suggestions';
+import { meantLines } from './usageHints';
 
 /** A word that is no command, with the command before it and the words after it. */
 interface UnknownCommand {
@@ -28,7 +29,10 @@ export function guessCommands(typed: UnknownCommand, context: CliContext): reado
   const works = (line: string) => !line.startsWith('kafka-lab ') || worksNow(argvOf(line), context);
   const ordered = inUsualOrder(typed);
   const { parent, word, rest } = ordered;
-  const named = verbLines(parent, subcommand(parent, word)?.name(), rest);
+  const named = [...callLines(parent, subcommand(parent, word)?.name(), rest, context)];
+  const ofBroker =
+    parent.parent || !/^(?:stop|kill|start)$/.test(word) ? undefined : subcommand(subcommand(parent, 'broker')!, word);
+  if (ofBroker) named.push(...meantLines(ofBroker, rest, context));
   const meant = named.length > 0 ? [named] : byMeaning(ordered, context);
   const candidates =
     meant.length > 0 ? meant : [suggestCommands(word, rest, parent, context).flatMap(helpIfDestructive(word))];
@@ -37,14 +41,34 @@ export function guessCommands(typed: UnknownCommand, context: CliContext): reado
   return candidates.map((lines) => lines.filter(works)).find(({ length }) => length > 0) ?? [];
 }
 
+/** Like `verbLines`, but it also reads arguments such as "all" and "broker1". */
+function callLines(
+  parent: Command,
+  verb: string | undefined,
+  rest: readonly string[],
+  context: CliContext,
+): readonly string[] {
+  const command = subcommand(parent, verb);
+  if (command && subcommand(command, rest[0])) return callLines(command, rest[0], rest.slice(1), context);
+  const meant = command ? meantLines(command, rest, context) : [];
+  if (meant.length > 0) return meant;
+  // A stop and a start without an id would each show their help.
+  return verbLines(parent, verb, rest).map((line) =>
+    line.includes('--help && ') ? line.replaceAll('--help', 'ID') : line,
+  );
+}
+
 const argvOf = (line: string): readonly string[] => line.split(' ').slice(1);
 
 /** Reads "reboot broker 1" and "broker 1 reboot" as "broker reboot 1", and "list topics" as "topics list". */
 function inUsualOrder({ parent, word, rest }: UnknownCommand): UnknownCommand {
   const [next = '', ...others] = rest;
+  if (!parent.parent && next === 'cluster') return { parent, word, rest: others };
+  if (!parent.parent && word === 'cluster' && /^(?:create|new|delete|remove|start)$/.test(next))
+    return { parent, word: next, rest: [] };
   const isSwapped = parent.parent
     ? /^\d+$/.test(word) && /^[a-z]/.test(next)
-    : /^(?:list|ls|show|describe|add|new|delete|remove|rm) (?:topic|group)s?$/.test(`${word} ${next}`);
+    : /^(?:list|ls|get|show|describe|create|add|new|delete|remove|rm) (?:topic|group)s?$/.test(`${word} ${next}`);
   if (isSwapped) return { parent, word: next, rest: [word, ...others] };
   const object = parent.parent ? undefined : subcommand(parent, next.replace(/s$/, ''));
   return object?.commands.length ? { parent: object, word, rest: others } : { parent, word, rest };
@@ -57,10 +81,11 @@ function byMeaning(typed: UnknownCommand, context: CliContext): readonly (readon
   const linesOf = (command: string): readonly string[] => {
     const [name = '', ...words] = command.split(' ');
     if (name.startsWith('kafka-')) return [toolLine(name, toolArguments(name, words, typed), context)];
+    if (name === '--version') return ['kafka-lab --version'];
     const values = command === 'clock advance' ? [durationIn(rest)] : rest;
     return words[0] === 'restart'
-      ? verbLines(subcommand(program, name)!, 'restart', values)
-      : verbLines(program, name, [...words, ...values]);
+      ? callLines(subcommand(program, name)!, 'restart', values, context)
+      : callLines(program, name, [...words, ...values], context);
   };
   const isAlone = parent === program && rest.length === 0;
   const rows = [...(isAlone ? meaningsAlone : []), ...(meanings[parent.name()] ?? [])]
@@ -94,8 +119,18 @@ function toolArguments(tool: string, usual: readonly string[], { word, rest }: U
   const isConsumer = tool === 'kafka-console-consumer';
   if (first?.startsWith('-')) return isConsumer || [`kafka-${word}`, `kafka-${word}s`].includes(tool) ? rest : [];
   if (isConsumer) return first === undefined ? [] : ['--topic', first, ...usual];
-  return rest.every((each) => ['list', 'ls', 'show', 'describe'].includes(each)) ? usual : [];
+  const [name, ...others] = rest.filter((each) => !readingWords.test(each));
+  if (name === undefined) return usual;
+  const [created] = others;
+  if (tool === 'kafka-topics' && /^(?:create|add|new)$/.test(name))
+    return created && others.length === 1 && /^\w/.test(created) ? ['--create', '--topic', created] : [];
+  const onlyReads = others.length === 0 && usual.includes('--describe') && !changingWords.test(name);
+  if (!onlyReads) return [];
+  return tool === 'kafka-topics' ? ['--describe', '--topic', name] : ['--describe', '--group', name];
 }
+
+const readingWords = /^(?:list|ls|get|show|describe)$/;
+const changingWords = /^(?:create|add|new|alter|delete|remove|rm|drop|reset)$/;
 
 /** The user has not typed such a command as a whole. Only its exact verb leads to its help. */
 const helpIfDestructive = (word: string) => (line: string) => {

@@ -6,7 +6,7 @@ type Meaning = readonly [words: string, ...commands: string[]];
 
 const stopWords = 'shutdown halt down off terminate';
 const startWords = 'up on boot launch run revive';
-const listWords = 'ls ps show status state info describe';
+const listWords = 'ls ps get show status state info describe';
 const deleteWords = 'delete del rm remove drop';
 const waitWords = 'wait sleep tick forward fast-forward';
 const healWords = 'heal fix recover reconnect unblock';
@@ -90,6 +90,7 @@ export const meanings: Readonly<Record<string, readonly Meaning[]>> = {
     ['backup checkpoint', 'snapshot save'],
     ['tutorial course study lesson lessons continue menu', 'learn'],
     ['demo', 'tour'],
+    ['version about', '--version'],
     ['exercise exercises quiz', 'practice'],
     [leaveWords, 'lab quit', 'drill quit --help', 'exam hand-in --help'],
     [hintWords, 'lab hint'],
@@ -117,6 +118,7 @@ export const meanings: Readonly<Record<string, readonly Meaning[]>> = {
     [deleteWords, 'snapshot delete --help'],
     [listWords, 'snapshot list'],
   ],
+  replication: [['status list ls describe', 'replication show']],
   migrate: [['start begin continue', 'migrate status']],
   lab: [
     [`${leaveWords} stop`, 'lab quit'],

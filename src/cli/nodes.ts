@@ -1,7 +1,8 @@
 import { type Command, Option } from 'commander';
 import { printNoticeForNodes } from '../features/advice/explain/hints/notices';
-import type { CliContext } from '../features/common/command/context';
+import { type CliContext, CliUsageError } from '../features/common/command/context';
 import type { FormatOption } from '../features/common/command/printing/output';
+import { isClusterHidden } from '../features/course/labs/attempt/hiddenCluster';
 import { type AfterOption, runLater } from '../features/operations/faults/schedule';
 import { listNodes } from '../features/operations/nodes/listNodes';
 import {
@@ -14,17 +15,19 @@ import {
 import {
   killNodes,
   type StartOption,
+  startDownBrokers,
   startNodes,
   stopNodes,
   type WaitOption,
 } from '../features/operations/nodes/processes';
+import { type RestartOptions, restartBrokers } from '../features/operations/nodes/restart';
 import type { Role } from '../sim/operations/operation';
 import { afterOption, formatOption, invalidValue, keyValue, nodeId, nodeIds } from './arguments';
 import { example } from './help';
 
 /** `kafka-lab broker`: manages the brokers' processes. */
 export function addBrokerCommand(program: Command, context: CliContext): void {
-  const broker = program.command('broker').description('stop, kill, start, list, add and remove brokers');
+  const broker = program.command('broker').description('stop, kill, start, restart, list, add and remove brokers');
   addNodeCommands(broker, 'broker', context);
   addMembershipCommands(broker, context);
 }
@@ -75,22 +78,16 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
     .option('--no-wait', 'do not wait until the node has joined')
     .addHelpText('after', example(`kafka-lab ${role} start ${exampleId}`))
     .addOption(afterOption().conflicts(['asDuplicate', 'brokerConfig']))
-    .action(async (ids: readonly number[], { after, ...options }: StartOption & AfterOption) => {
+    .action(async (ids: readonly number[], { after, all, ...options }: StartOption & AfterOption & { all?: true }) => {
+      if (all && ids.length > 0) throw new CliUsageError(['--all takes no ids']);
       if (after !== undefined) return runLater(context, { kind: 'start', role, ids }, after);
-      await startNodes(context, role, ids, options);
+      await (all ? startDownBrokers(context, options) : startNodes(context, role, ids, options));
       if (options.brokerConfig) printNoticeForNodes(context);
     });
-  if (role === 'broker')
-    start
-      .option('--as-duplicate', 'start a second process with the id of a running broker; Kafka refuses it')
-      .addOption(
-        new Option(
-          '--broker-config <key=value>',
-          'change this line of server.properties before the start; KEY= removes the line',
-        )
-          .argParser(keyValue)
-          .conflicts('asDuplicate'),
-      );
+  if (role === 'broker') {
+    addBrokerStartOptions(start);
+    addRestartCommand(command, context);
+  }
   command
     .command('list')
     .purpose('reads')
@@ -98,6 +95,46 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
     .addOption(formatOption())
     .addHelpText('after', example(`kafka-lab ${role} list`))
     .action((options: FormatOption) => listNodes(context, role, options));
+}
+
+function addBrokerStartOptions(start: Command): void {
+  start
+    .addOption(
+      new Option('--all', 'in place of ids: all brokers that are stopped or killed').conflicts([
+        'after',
+        'asDuplicate',
+      ]),
+    )
+    .on('option:all', () => start.registeredArguments[0]!.argOptional())
+    .option('--as-duplicate', 'start a second process with the id of a running broker; Kafka refuses it')
+    .addOption(brokerConfigOption().conflicts('asDuplicate'));
+}
+
+function brokerConfigOption(): Option {
+  return new Option(
+    '--broker-config <key=value>',
+    'change this line of server.properties before the start; KEY= removes the line',
+  ).argParser(keyValue);
+}
+
+function addRestartCommand(broker: Command, context: CliContext): void {
+  broker
+    .command('restart')
+    .purpose('changes', { on: 'node' })
+    .argument('<id...>', 'ids of brokers', nodeIds)
+    .description('stop and start; each broker is back in its ISRs before the next one stops')
+    .addOption(brokerConfigOption())
+    .addOption(afterOption().hideHelp())
+    .addHelpText(
+      'after',
+      example('kafka-lab broker restart 1', 'kafka-lab broker restart 1 2 3 --broker-config num.io.threads=4'),
+    )
+    .action(async (ids: readonly number[], { after, ...options }: RestartOptions & AfterOption) => {
+      if (after !== undefined)
+        throw new CliUsageError(['a restart cannot be scheduled. Use --after with broker stop and broker start']);
+      await restartBrokers(context, ids, options, () => isClusterHidden(context.streams));
+      if (options.brokerConfig) printNoticeForNodes(context);
+    });
 }
 
 /** `kafka-lab broker add`, `broker remove` and `broker config`. */

@@ -50,10 +50,17 @@ export function addProduceCommand(program: Command, context: CliContext): void {
       const options = typed.acks === '-1' ? { ...typed, acks: 'all' } : typed;
       const given = ['end', 'epoch'].filter((name) => command.getOptionValueSource(name) === 'cli');
       if (options.transactionalId === undefined) warnOfTransactionOptions(context, given);
-      await produceRecords(context, topic, values, options, async (view, trace, firstOffset) => {
-        if (currentActivity().isFromMemory || (await isClusterHidden(context.streams))) return undefined;
-        const { produceReason } = await import('../features/advice/explain/hints/reasons/produceReason');
-        return produceReason(view, { topic, partition: options.partition, trace, firstOffset });
+      await produceRecords(context, topic, values, options, {
+        findReason: async (view, trace, firstOffset) => {
+          if (currentActivity().isFromMemory || (await isClusterHidden(context.streams))) return undefined;
+          const { produceReason } = await import('../features/advice/explain/hints/reasons/produceReason');
+          return produceReason(view, { topic, partition: options.partition, trace, firstOffset });
+        },
+        describeNewTopic: async (view, canUndo) => {
+          if (await isClusterHidden(context.streams)) return undefined;
+          const { createdTopicNote } = await import('../features/advice/explain/hints/createdTopic');
+          return createdTopicNote(view, topic, canUndo);
+        },
       });
       printNoticeForClients(context, { ...options, topic });
     });

@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
-import { shellText, windowsText } from '../base/text/shell';
 import type { CliContext } from '../features/common/command/context';
-import { usesWindowsShell } from '../features/common/command/hints/shownCommands';
+import { suggestedCommand } from '../features/common/command/hints/suggestedCommand';
 import { suggestedServerHere } from '../features/common/command/hints/suggestedServer';
 import { toolNames } from '../kafka/tools/registry';
 import { fittedCall } from './fittedCall';
@@ -50,10 +49,9 @@ export function suggestCommands(
 
 export const subcommand = ({ commands }: Command, name?: string): Command | undefined =>
   commands.find((each) => each.name() === name);
-const lineOf = (words: readonly string[]): string => (usesWindowsShell() ? windowsText(words) : shellText(words));
 
 export function verbLines(parent: Command, verb: string | undefined, rest: readonly string[]): readonly string[] {
-  if (verb !== 'restart') return bestLines([subcommand(parent, verb)], rest);
+  if (verb !== 'restart' || subcommand(parent, verb)) return bestLines([subcommand(parent, verb)], rest);
   const [stop, start] = [subcommand(parent, 'stop'), subcommand(parent, 'start')];
   if (!stop || !start) return bestLines([subcommand(parent, 'reset')], rest);
   // The start needs a complete stop, so the stop gets no option such as --no-wait.
@@ -61,14 +59,14 @@ export function verbLines(parent: Command, verb: string | undefined, rest: reado
     fittedCall(stop, rest, () => false),
     fittedCall(start, rest, ({ long }) => long !== '--as-duplicate' && long !== '--after'),
   ];
-  return [calls.map(({ words }) => lineOf(words)).join(' && ')];
+  return [calls.map(({ words }) => suggestedCommand(words)).join(' && ')];
 }
 
 /** The calls of those commands that accept the most of the typed arguments. */
 function bestLines(commands: readonly (Command | undefined)[], rest: readonly string[]): readonly string[] {
   const calls = commands.flatMap((command) => (command ? [fittedCall(command, rest)] : []));
   const fewest = Math.min(...calls.map(({ unusedCount }) => unusedCount));
-  return calls.filter(({ unusedCount }) => unusedCount === fewest).map(({ words }) => lineOf(words));
+  return calls.filter(({ unusedCount }) => unusedCount === fewest).map(({ words }) => suggestedCommand(words));
 }
 
 /** These tools take --bootstrap-server first. Then come only options, or a subcommand. */
@@ -80,12 +78,16 @@ export function toolLine(tool: string, typed: readonly string[], context: CliCon
   const isOwnOption = (word: string, at: number) =>
     /^--(?:lang|format)(?:=|$)/.test(word) || /^--(?:lang|format)$/.test(typed[at - 1] ?? '');
   const rest = typed.filter((word, at) => !isOwnOption(word, at));
-  if (!toolWithOptions.test(tool) && !toolWithSubcommands.test(tool)) return lineOf([tool, ...rest]);
+  if (!toolWithOptions.test(tool) && !toolWithSubcommands.test(tool)) return suggestedCommand([tool, ...rest]);
   if (rest.length === 0 || (toolWithOptions.test(tool) && !rest[0]!.startsWith('-'))) return `${tool} --help`;
   const needsServer = !rest.some((word) =>
     /^--(?:bootstrap-|broker-list|zookeeper|authorizer|help|version$)/.test(word),
   );
-  return lineOf([tool, ...(needsServer ? ['--bootstrap-server', suggestedServerHere(context)] : []), ...rest]);
+  return suggestedCommand([
+    tool,
+    ...(needsServer ? ['--bootstrap-server', suggestedServerHere(context)] : []),
+    ...rest,
+  ]);
 }
 
 /** An unclean election can lose records, so its suggestion does not name all partitions. */

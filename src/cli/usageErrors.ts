@@ -3,9 +3,11 @@ import type { Sentence } from '../base/text/korean/sentences';
 import { areOpposites } from '../base/text/nearestWord';
 import type { Phrase } from '../base/text/phrase';
 import type { CliContext } from '../features/common/command/context';
+import { showsHints } from '../features/common/command/hints/hint';
 import { worksNow } from '../features/course/exams/worksNow';
 import { guessCommands } from './guesses';
-import { suggestCommands } from './suggestions';
+import { subcommand, suggestCommands } from './suggestions';
+import { answerToWord, hintAtUsage, otherCalls } from './usageHints';
 
 const maxSuggestions = 3;
 
@@ -23,13 +25,38 @@ const simpleErrors: readonly (readonly [pattern: RegExp, sentence: Sentence])[] 
   ],
 ];
 
+interface UsageError {
+  readonly problem: Phrase;
+  /** A further line for a terminal. */
+  readonly hint?: Phrase | undefined;
+}
+
 /**
- * Turns an error message of commander into a phrase that can be translated. After an unknown command or option, the
- * phrase suggests what the user may have meant.
+ * Turns an error message of commander into a phrase that can be translated. It suggests what the user may have meant.
+ * @param program has all commands, and is used for nothing else
  */
-export function usageError(text: string, program: Command, context: CliContext): Phrase {
-  const { argv } = context;
+export function usageError(text: string, program: Command, context: CliContext): UsageError {
   const message = text.trim().replace(/^error: /, '');
+  const isOnTerminal = context.streams.isTerminal(2);
+  if (!isOnTerminal) removeRestart(program);
+  const [, kind, word = '', similar] =
+    /^unknown (command|option) '(.*)'(?:\n\(Did you mean (?:one of )?(.*)\?\))?$/.exec(message) ?? [];
+  const similarNames = similar?.split(', ').filter((name) => !areOpposites(word, name)) ?? [];
+  if (kind === 'command') return unknownCommand(word, similarNames, program, context);
+  const problem: Phrase = kind === 'option' ? ["unknown option '{0}'", word] : translatable(message);
+  const hasWrongArguments = /^(?:command-argument value|missing required argument|too many arguments)/.test(message);
+  if (!showsHints(context.streams) || (kind !== 'option' && !hasWrongArguments))
+    return { problem: withSuggestions(problem, similarNames) };
+  const calls = otherCalls(program, context);
+  if (calls.length > 0) return { problem, hint: ['Try: {0}', oneOf(calls)] };
+  // The error of a wrong value says what to write.
+  const saysWay =
+    similarNames.length > 0 || (message.startsWith('command-argument') && !message.includes("argument 'id'"));
+  const hint = saysWay ? undefined : hintAtUsage(hasWrongArguments ? 'arguments' : 'option', program, context);
+  return { problem: withSuggestions(problem, similarNames), hint };
+}
+
+function translatable(message: string): Phrase {
   const argument = /^command-argument value '(.*)' is invalid for argument '(.*)'\. (.*)$/s.exec(message);
   if (argument)
     return valueError(
@@ -44,22 +71,35 @@ export function usageError(text: string, program: Command, context: CliContext):
     const match = pattern.exec(message);
     if (match) return [sentence, ...match.slice(1)];
   }
-  const [, kind, word = '', similar] =
-    /^unknown (command|option) '(.*)'(?:\n\(Did you mean (?:one of )?(.*)\?\))?$/.exec(message) ?? [];
-  if (kind === undefined) return message;
-  const similarNames = similar?.split(', ').filter((name) => !areOpposites(word, name)) ?? [];
-  if (kind === 'option') return withSuggestions(["unknown option '{0}'", word], similarNames);
-  const problem: Phrase = ["unknown command '{0}'", word];
+  return message;
+}
+
+function unknownCommand(
+  word: string,
+  similarNames: readonly string[],
+  program: Command,
+  context: CliContext,
+): UsageError {
+  const { argv } = context;
+  const unknown: Phrase = ["unknown command '{0}'", word];
   const parent = program.commands.find((command) => command.name() === argv[0]);
+  const answer = parent || !showsHints(context.streams) ? undefined : answerToWord(context);
+  if (answer) return { problem: unknown, hint: answer };
   const rest = argv.slice(argv.indexOf(word, parent ? 1 : 0) + 1);
   const isOnTerminal = context.streams.isTerminal(2);
   const lines = isOnTerminal
     ? guessCommands({ parent: parent ?? program, word, rest }, context)
     : suggestCommands(word, rest, parent ?? program, context);
   const suggestions = isOnTerminal || lines.length > 0 ? lines : similarNames;
-  if (!parent || suggestions.length > 0) return withSuggestions(problem, suggestions);
+  if (!parent || suggestions.length > 0) return { problem: withSuggestions(unknown, suggestions) };
   const choices = subcommandNames(parent).filter((name) => !isOnTerminal || worksNow([parent.name(), name], context));
-  return choices.length > 0 ? ['{0}. Choose one of: {1}', problem, choices.join(', ')] : problem;
+  return { problem: choices.length > 0 ? ['{0}. Choose one of: {1}', unknown, choices.join(', ')] : unknown };
+}
+
+/** The errors in a pipe keep their text, which was written before `broker restart`. */
+function removeRestart(program: Command): void {
+  const broker = subcommand(program, 'broker')!;
+  Object.assign(broker, { commands: broker.commands.filter((each) => each.name() !== 'restart') });
 }
 
 /**
@@ -77,8 +117,10 @@ function valueError(sentence: Sentence, value: string, name: string, parserMessa
 
 function withSuggestions(problem: Phrase, suggestions: readonly Phrase[]): Phrase {
   if (suggestions.length === 0) return problem;
-  const all = suggestions.slice(0, maxSuggestions).reduce((one, other) => ['{0}, or {1}', one, other]);
-  return ['{0} (Did you mean {1}?)', problem, all];
+  return ['{0} (Did you mean {1}?)', problem, oneOf(suggestions)];
 }
+
+const oneOf = (suggestions: readonly Phrase[]): Phrase =>
+  suggestions.slice(0, maxSuggestions).reduce((one, other) => ['{0}, or {1}', one, other]);
 
 const subcommandNames = ({ commands }: Command): readonly string[] => commands.map((command) => command.name());

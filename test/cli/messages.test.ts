@@ -120,7 +120,7 @@ test('a subcommand without its parent, a number without a unit and an invalid id
 
 test.each([
   ['check', '(Did you mean kafka-lab lab check?)'],
-  ['broker restart 2', '(Did you mean kafka-lab broker stop 2 && kafka-lab broker start 2?)'],
+  ['restart 2', '(Did you mean kafka-lab broker stop 2 && kafka-lab broker start 2?)'],
   ['broker 2 stop', '(Did you mean kafka-lab broker stop 2?)'],
   ['stop broker 1', '(Did you mean kafka-lab broker stop 1?)'],
   ['list brokers', '(Did you mean kafka-lab broker list?)'],

@@ -39,28 +39,45 @@ export function warnOfTransactionOptions(context: CliContext, names: readonly st
 /** Looks for the cause after Kafka has refused a write. `firstOffset` is the history's offset before the write. */
 type ReasonSearch = (view: StoredCluster, trace: RequestTrace, firstOffset: number) => Promise<Phrase | undefined>;
 
-/** `kafka-lab produce`. On a terminal, a failure is followed by its cause. */
+/** The hints for a terminal. Each is undefined if the learner must not get it. */
+interface ProduceHints {
+  readonly findReason: ReasonSearch;
+  readonly describeNewTopic: (view: StoredCluster, canUndo: boolean) => Promise<Phrase | undefined>;
+}
+
+/** `kafka-lab produce`. A terminal also gets the cause of a failure, and a note about a new topic. */
 export async function produceRecords(
   context: CliContext,
   topic: string,
   values: readonly string[],
   options: ProduceOptions,
-  findReason: ReasonSearch,
+  { findReason, describeNewTopic }: ProduceHints,
 ): Promise<void> {
   const session = context.open();
   if (!showsHints(context.streams) || isReplayed())
     return writeRecords(context, session, { ...options, topic, values });
   const [trace, firstOffset] = [new RequestTrace(), session.view.past.nextOffset()];
+  const hadTopic = session.view.topic(topic) !== undefined;
+  const newTopicNote = async () =>
+    !hadTopic && session.view.topic(topic)
+      ? describeNewTopic(session.view, session.isNextToUndo()).catch(ignoreFailedSearch)
+      : undefined;
+  const printHints = (...hints: readonly (Phrase | undefined)[]) => {
+    context.flush();
+    for (const hint of hints) if (hint) printHintLine(context.streams, localized(context, hint));
+  };
   try {
     await writeRecords(context, session, { ...options, topic, values }, trace);
   } catch (error) {
     if (!(error instanceof CliRefusal)) throw error;
     const reason = await findReason(session.view, trace, firstOffset).catch(ignoreFailedSearch);
-    if (!reason) throw error;
+    const note = await newTopicNote();
+    if (!reason && !note) throw error;
     context.err(localized(context, error.phrase));
-    printHintLine(context.streams, localized(context, reason));
+    printHints(note, reason);
     throw new CliExit(1);
   }
+  printHints(await newTopicNote());
 }
 
 async function writeRecords(

@@ -165,6 +165,40 @@ const fixedConfigs = [
 ];
 
 /**
+ * A broker's server.properties with these changes.
+ * @throws RefusedOperation if a setting is unknown or cannot be changed
+ * @throws RefusedStart if the new lines are invalid
+ */
+export function changedProperties(
+  view: ClusterView,
+  broker: ClusterNode,
+  changes: ClusterNode['properties'],
+): ClusterNode['properties'] {
+  const { id } = broker;
+  const catalog = catalogOf(view);
+  for (const name of Object.keys(changes)) {
+    if (fixedConfigs.some((each) => each.test(name)))
+      throw new RefusedOperation(['kafka-lab cannot change {0} of an existing broker', name]);
+    if (!catalog.broker.has(name) && !name.startsWith('listener.name.') && changes[name] !== '')
+      throw new RefusedOperation(['{0} is not a setting of brokers. Look for it with: kafka-lab explain {0}', name]);
+  }
+  // The new values may contain the placeholders {id} and {port}. The placeholder {voters} is replaced with nothing.
+  const merged = Object.entries({ ...broker.properties, ...fillPlaceholders(changes, broker, /* voters */ '') });
+  const lines = Object.fromEntries(merged.filter(([name]) => changes[name] !== ''));
+  // Without a compose file, the other nodes expect the controller at localhost.
+  const properties =
+    broker.role === 'combined' && !projectOf(view) ? withControllerListener(lines, controllerPort(broker)) : lines;
+  const invalid = checkServerProperties(catalog, new Map(Object.entries(properties)));
+  if (invalid)
+    throw new RefusedStart(['broker {0} cannot start: {1}', id, invalid.message], id, {
+      reason: 'invalid-setting',
+      exceptionClass: invalid.exception,
+      message: invalid.message,
+    });
+  return properties;
+}
+
+/**
  * Changes lines of a broker's server.properties and starts it. An empty value removes a line. If the broker refuses
  * to start, the caller must roll the transaction back, because the lines are already changed.
  * @returns the reason if the lines are valid but the broker cannot start, for example because its disk is full
@@ -184,26 +218,7 @@ export function startWithConfigs(
         id,
       ]),
     );
-  const catalog = catalogOf(turn);
-  for (const name of Object.keys(changes)) {
-    if (fixedConfigs.some((each) => each.test(name)))
-      throw new RefusedOperation(['kafka-lab cannot change {0} of an existing broker', name]);
-    if (!catalog.broker.has(name) && !name.startsWith('listener.name.') && changes[name] !== '')
-      throw new RefusedOperation(['{0} is not a setting of brokers. Look for it with: kafka-lab explain {0}', name]);
-  }
-  // The new values may contain the placeholders {id} and {port}. The placeholder {voters} is replaced with nothing.
-  const merged = Object.entries({ ...broker.properties, ...fillPlaceholders(changes, broker, /* voters */ '') });
-  const lines = Object.fromEntries(merged.filter(([name]) => changes[name] !== ''));
-  // Without a compose file, the other nodes expect the controller at localhost.
-  const properties =
-    broker.role === 'combined' && !projectOf(turn) ? withControllerListener(lines, controllerPort(broker)) : lines;
-  const invalid = checkServerProperties(catalog, new Map(Object.entries(properties)));
-  if (invalid)
-    throw new RefusedStart(['broker {0} cannot start: {1}', id, invalid.message], id, {
-      reason: 'invalid-setting',
-      exceptionClass: invalid.exception,
-      message: invalid.message,
-    });
+  const properties = changedProperties(turn, broker, changes);
   // The broker gets the port of its new external listener. But a broker in a container keeps the port that the
   // container publishes.
   const port = broker.container

@@ -2,7 +2,12 @@
 export const clusterHelpSentences = {
   'further names for this computer, as in /etc/hosts': '/etc/hosts처럼 이 컴퓨터에 붙일 추가 이름',
   // broker and controller.
-  'stop, kill, start, list, add and remove brokers': '브로커를 종료, 강제 종료, 시작, 조회, 추가, 제거합니다',
+  'in place of ids: all brokers that are stopped or killed':
+    'ID 대신 씁니다. 종료되거나 강제 종료된 브로커를 모두 시작합니다',
+  'stop and start; each broker is back in its ISRs before the next one stops':
+    '종료한 뒤 다시 시작합니다. 한 브로커가 ISR에 복귀해야 다음 브로커를 종료합니다',
+  'stop, kill, start, restart, list, add and remove brokers':
+    '브로커를 종료, 강제 종료, 시작, 재시작, 조회, 추가, 제거합니다',
   'shut down cleanly (SIGTERM); the broker first moves its leadership to other brokers':
     '정상 종료합니다(SIGTERM). 리더 역할을 먼저 다른 브로커로 넘깁니다',
   'ids of brokers': '브로커 ID(여러 개 가능)',

@@ -3,6 +3,7 @@ import type { ConfigDefinition } from '../../../base/profiles/configs/configDefi
 import type { Phrase } from '../../../base/text/phrase';
 import { currentCommand } from '../../../host/process/commandState';
 import { parseConfig } from '../../../sim/cluster/configs/configValue';
+import { suggestedCommand } from '../../common/command/hints/suggestedCommand';
 import { readTable } from '../explain/glossary/entries';
 import { kafkaClassThatReads } from '../explain/glossary/readers';
 import { usesZooKeeper } from '../explain/hints/hintFacts';
@@ -11,6 +12,7 @@ import { certain, guessed } from './correction';
 import { settingNameSlip, twinAtLevel } from './settingNames';
 import { overwritingOption, settingsOf, type TypedSetting } from './settingPlaces';
 import type { Situation, Slip } from './slip';
+import { restartWithSettings } from './staticSettings';
 import { baseUnitOf } from './units';
 import {
   certainly,
@@ -115,7 +117,7 @@ function overwrittenSlip(call: Call, { name, value = '', option }: TypedSetting)
   return { text: ['This tool takes {0} only from --{1}.', name, own], effect: 'ignored', mended };
 }
 
-function updateModeSlip(call: Call, setting: TypedSetting, { packageFolder }: Situation): Slip | undefined {
+function updateModeSlip(call: Call, setting: TypedSetting, { packageFolder, view }: Situation): Slip | undefined {
   const { level, name } = setting;
   if (level !== 'broker') return undefined;
   const { broker, dynamicBroker } = configCatalog(call.profile.id);
@@ -124,16 +126,18 @@ function updateModeSlip(call: Call, setting: TypedSetting, { packageFolder }: Si
   if (!broker.has(name) || dynamicBroker.names.includes(name)) return undefined;
   const reader = kafkaClassThatReads(readTable(packageFolder, 'settings'), name)?.node;
   // With ZooKeeper, the controller is one of the brokers.
-  const text: Phrase =
-    reader === 'controller' && !usesZooKeeper(call.profile.id)
-      ? [
-          'The controller reads {0} only from its properties file, so a change needs a restart of the controllers.',
-          name,
-        ]
-      : ['A broker reads {0} only from server.properties, so a change needs a restart.', name];
+  const isForController = reader === 'controller' && !usesZooKeeper(call.profile.id);
+  const text: Phrase = isForController
+    ? ['The controller reads {0} only from its properties file, so a change needs a restart of the controllers.', name]
+    : ['A broker reads {0} only from server.properties, so a change needs a restart.', name];
   const twin = twinAtLevel(setting, call.profile);
-  if (!twin) return { text, otherWay: ['kafka-lab', 'explain', name] };
-  return { text: ['{0} Use {1}.', text, twin.name], mended: twin.mended };
+  if (twin) return { text: ['{0} Use {1}.', text, twin.name], mended: twin.mended };
+  if (isForController && view?.nodes().some(({ role }) => role === 'controller')) {
+    const init = suggestedCommand(['kafka-lab', 'init', '--broker-config', `${name}=${setting.value ?? ''}`]);
+    return { text: ['{0} Here, only a new cluster in another folder can have it: {1}', text, init] };
+  }
+  const restart = restartWithSettings(call, view);
+  return restart ? { text: ['{0} {1}', text, restart] } : { text, otherWay: ['kafka-lab', 'explain', name] };
 }
 
 function valueSlip(call: Call, setting: TypedSetting, { hasFailed }: Situation): Slip | undefined {

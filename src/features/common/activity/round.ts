@@ -9,7 +9,8 @@ import { commandForAnswer } from './bareAnswer';
 /** The learner practises Kafka's tools, and our views would give answers away. A later command is closed too. */
 const openCommands: readonly string[] = [
   ...['learn', 'practice', 'lab', 'drill', 'exam', 'open', 'shell', 'env', 'completion', 'complete', 'explain'],
-  ...['broker stop', 'broker start', 'broker kill', 'clock advance', 'clock show', 'settle', 'produce', 'undo', 'redo'],
+  ...['broker stop', 'broker start', 'broker restart', 'broker kill'],
+  ...['clock advance', 'clock show', 'settle', 'produce', 'undo', 'redo'],
 ];
 
 /** @param names the words after `kafka-lab` */

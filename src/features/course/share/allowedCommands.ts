@@ -22,7 +22,7 @@ const allowedFaults: Readonly<Record<FaultCommand, true>> = {
  * command that is added later. Kafka's tools are all allowed, because they can reach only the simulation.
  */
 const allowed: Readonly<Record<string, readonly string[] | 'without subcommands'>> = {
-  broker: ['start', 'stop', 'kill', 'add', 'remove'],
+  broker: ['start', 'stop', 'restart', 'kill', 'add', 'remove'],
   controller: ['start', 'stop', 'kill', 'add'],
   zookeeper: ['start', 'stop', 'kill'],
   fault: Object.keys(allowedFaults),

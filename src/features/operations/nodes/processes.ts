@@ -12,6 +12,7 @@ import {
   waitForJoin,
 } from '../../../sim/operations/nodes';
 import type { Role } from '../../../sim/operations/operation';
+import { downBrokerIds } from '../../../sim/operations/restart';
 import { zooKeeperNotes } from '../../../sim/story/zooKeeperFailure';
 import { missingMajority } from '../../common/command/cluster/missingMajority';
 import { type CliContext, causeOf } from '../../common/command/context';
@@ -68,6 +69,14 @@ export async function startNodes(
   for (const note of session.read(zooKeeperNotes)) context.err(localized(context, note));
   const waiting = session.read((view) => missingMajority(view, role));
   if (waiting) context.err(localized(context, waiting));
+}
+
+/** `kafka-lab broker start --all` */
+export async function startDownBrokers(context: CliContext, options: StartOption): Promise<void> {
+  const session = context.open();
+  const ids = session.read(downBrokerIds);
+  if (ids.length > 0) await startNodes({ ...context, open: () => session }, 'broker', ids, options);
+  else context.err(localized(context, ['No broker is stopped or killed, so none was started.']));
 }
 
 /** Names the nodes that were started, but do not work. */

@@ -19,12 +19,14 @@ export function refusedIdsHint(
   argv: readonly string[],
   acceptedIds: readonly number[],
 ): Message | undefined {
-  const hasSeveralIds = list.filter(isNodeId).length > 1;
+  const hasSeveralIds = list.filter(isNodeId).length > 1 || (argv.includes('--all') && acceptedIds.length > 0);
   if (!hasSeveralIds || !groupsThatChangeNodes.includes(group)) return undefined;
   // In a drill, the ids would show which nodes have a fault.
   if (acceptedIds.length === 0 || currentActivity().recordsMoves) return ['nothing was done for any of the ids'];
   const unusedIds = new Set(acceptedIds);
-  const words = argv.filter((word) => !list.includes(word) || unusedIds.delete(Number(word)));
+  const words = argv
+    .filter((word) => !list.includes(word) || unusedIds.delete(Number(word)))
+    .flatMap((word) => (word === '--all' ? acceptedIds.map(String) : word));
   return offering(recoveringVerbs.includes(verb) ? 'recovery' : 'outage', [
     'nothing was done. Without the refused ids: {0}',
     suggestedCommand(['kafka-lab', ...words]),

@@ -13,9 +13,12 @@ import { createCluster, type NewCluster, requireUsablePath } from '../../../stor
 import { type ClockMode, seededStartMs } from '../../../storage/sessions/clock';
 import { newClusterPath, requireNoLabHere } from '../../common/command/arguments/clusterPath';
 import { type CliContext, CliUsageError, causeOf } from '../../common/command/context';
+import { ShownCommands } from '../../common/command/hints/shownCommands';
 import { suggestedCommand } from '../../common/command/hints/suggestedCommand';
+import { suggestedServer } from '../../common/command/hints/suggestedServer';
 import { localized } from '../../common/command/language';
-import { printWrapped } from '../../common/command/printing/output';
+import { keepsOldText } from '../../common/command/oldReleases/oldText';
+import { printCode, printWrapped } from '../../common/command/printing/output';
 import { anonymize } from '../../otherClusters/copies/anonymous';
 import { planCopy, saveCopy } from '../../otherClusters/copies/copy';
 import { likelyProfile } from '../../otherClusters/copies/likelyProfile';
@@ -189,7 +192,22 @@ function init(context: CliContext, path: string, options: InitOptions, toCopy?: 
     path,
   ]);
   for (const line of copy?.report() ?? []) printWrapped(context, line);
-  printWrapped(context, ['Look at it: kafka-lab status    First lab: kafka-lab lab start 1']);
+  if (keepsOldText(context)) {
+    printWrapped(context, ['Look at it: kafka-lab status    First lab: kafka-lab lab start 1']);
+    return;
+  }
+  if (!copy) printFirstTopic(context, path, brokerCount);
+  printWrapped(context, ['Look at it: kafka-lab status    Take the course: kafka-lab learn']);
+}
+
+const usualReplicas = 3;
+
+function printFirstTopic(context: CliContext, path: string, brokerCount: number): void {
+  const server = context.withCluster(path, ({ view }) => suggestedServer(view));
+  const replicas = Math.min(usualReplicas, brokerCount);
+  const command = `kafka-topics --bootstrap-server ${server} --create --topic orders --replication-factor ${replicas}`;
+  printWrapped(context, ['Create a first topic:']);
+  for (const line of new ShownCommands().lines(command, (context.columns ?? 80) - 2)) printCode(context, `  ${line}`);
 }
 
 function printEmptyCluster(context: CliContext, profile: Profile, path: string): void {

@@ -10,6 +10,7 @@ import { HeldOutput } from './heldOutput';
 import { isScheduled, kindOf } from './moves';
 import { waitOf } from './play';
 import { RunningDrill } from './runningDrill';
+import { runShortForm } from './shortForms';
 
 /**
  * Runs a command that the learner has typed during a drill, and records it.
@@ -30,7 +31,8 @@ export async function runInDrill(
     context.err(localized(context, refusal));
     return 1;
   }
-  const exitCode = await attempt(context, words, streams);
+  const makeMove = (move: readonly string[]) => attempt(context, move, streams, new Uint8Array()) as Promise<number>;
+  const exitCode = (await runShortForm(context, words, makeMove)) ?? (await attempt(context, words, streams));
   if (exitCode !== 'needs input') return exitCode;
   if (streams.isTerminal(0)) context.err(localized(context, howToEndInput()));
   context.flush();

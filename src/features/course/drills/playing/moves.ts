@@ -7,6 +7,7 @@ import { shellText } from '../../../../base/text/shell';
 import { optionValue } from '../../../../base/typedCall';
 import { toolNames } from '../../../../kafka/tools/registry';
 import { readCall } from '../../../common/command/arguments/readCall';
+import { plainCallsOf } from '../../../common/command/arguments/restartCall';
 import { parseDirectCall } from '../../labs/running/directCall';
 
 /** A command of the learner, with what it has used of its input and files. A replay needs nothing else. */
@@ -44,7 +45,7 @@ const openCommands: ReadonlyMap<string, MoveKind> = new Map([
   ...withKind('free', 'learn', 'share', 'open'),
   ...withKind('look', 'log', 'metrics', 'clock show', 'broker list', 'broker config'),
   ...withKind('look', 'controller list', 'controller config'),
-  ...withKind('run', 'broker start', 'broker stop', 'broker kill', 'broker add', 'broker remove'),
+  ...withKind('run', 'broker start', 'broker stop', 'broker restart', 'broker kill', 'broker add', 'broker remove'),
   ...withKind('run', 'controller start', 'controller stop', 'controller kill', 'controller add'),
   ...withKind('wait', 'clock advance'),
   ...withKind('request', 'drill repair', 'drill diagnose', 'drill app'),
@@ -124,7 +125,8 @@ export function movesOf(commands: readonly string[]): readonly Move[] {
       files[call.file] = toText(toBytes(call.text), 'base64');
       return [];
     }
-    return [{ words: [call.name, ...call.argv], input: toText(toBytes(call.input), 'base64'), files: { ...files } }];
+    const input = toText(toBytes(call.input), 'base64');
+    return plainCallsOf([call.name, ...call.argv]).map((words) => ({ words, input, files: { ...files } }));
   });
 }
 

@@ -3,6 +3,7 @@ import type { FaultCommand } from '../../../../sim/model/actions';
 import { parseDuration } from '../../../../sim/model/time';
 import { type Check, evaluateOnRealCluster } from '../../../common/checks/check';
 import type { RealView } from '../../../common/checks/realView';
+import { plainCallsOf } from '../../../common/command/arguments/restartCall';
 import type { ClusterClient } from './clusterClient';
 
 /** Actions that cause or end a fault of a real node. `clear` ends the fault `slow-follower`. */
@@ -67,7 +68,9 @@ function recordsOf(argv: readonly string[]): Parameters<ClusterActions['write']>
 /** The faults that these commands would cause. */
 export function faultsIn(commands: readonly string[]): readonly Fault[] {
   return commands.flatMap((command) =>
-    [...command.matchAll(/kafka-lab (\w+ [\w-]+)/g)].flatMap(([, words]) => faults[words!] ?? []),
+    [...command.matchAll(/kafka-lab (\w+ [\w-]+)/g)].flatMap(([, words]): readonly Fault[] | Fault =>
+      words === 'broker restart' ? ['stop', 'start'] : (faults[words!] ?? []),
+    ),
   );
 }
 
@@ -99,15 +102,22 @@ export class KafkaLabReplacement {
 
   /** Handles one call of `kafka-lab` from the lab's shell. It prints nothing. */
   readonly answer = async ({ argv }: ToolCall): Promise<ToolResult> => {
+    for (const [, ...plain] of plainCallsOf(['kafka-lab', ...argv]))
+      if (this.error === undefined) await this.run(plain);
+    return { texts: [], exitCode: this.error === undefined ? 0 : 1 };
+  };
+
+  private async run(argv: readonly string[]): Promise<void> {
     const words = argv.filter((word) => !word.startsWith('-'));
     // Real brokers need their own time to catch up.
-    if (words[0] === 'replication' && words[1] === 'catch-up') return { texts: [], exitCode: 0 };
+    if (words[0] === 'replication' && words[1] === 'catch-up') return;
     const fault = faults[words.slice(0, 2).join(' ')];
     const advanceMs = words[1] === 'advance' ? parseDuration(words[2] ?? '') : undefined;
     const waitMs = words[0] === 'settle' ? settleTimeoutMs : advanceMs;
     const records = recordsOf(argv);
     try {
       if (records) await this.actions.write(records);
+      else if (fault === 'start' && argv.includes('--all')) await this.applyFault(fault, await this.downBrokerIds());
       else if (fault !== undefined) await this.applyFault(fault, words.slice(2).map(Number));
       else if (waitMs !== undefined && waitMs <= maxWaitMs)
         await this.waitUntil(() => this.checksPass(this.stepChecks), waitMs + marginMs);
@@ -115,8 +125,12 @@ export class KafkaLabReplacement {
     } catch (error) {
       this.error = error;
     }
-    return { texts: [], exitCode: this.error === undefined ? 0 : 1 };
-  };
+  }
+
+  private async downBrokerIds(): Promise<readonly number[]> {
+    const brokerIds = await this.cluster.brokers();
+    return brokerIds.filter((id) => ['stopped', 'killed'].includes(this.cluster.downNodes.get(id) ?? ''));
+  }
 
   /** Ends the faults that the lab did not end itself. */
   async restore(): Promise<void> {

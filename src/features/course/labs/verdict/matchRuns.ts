@@ -1,4 +1,6 @@
+import { optionValue } from '../../../../base/typedCall';
 import type { StepRun } from '../../../../storage/files/stepRuns';
+import { plainCallsOf } from '../../../common/command/arguments/restartCall';
 import { type CallShape, shapeOf } from './callShape';
 import {
   distance,
@@ -44,8 +46,8 @@ export interface MatchedRuns {
 export function matchRuns(commands: readonly CallShape[], runs: readonly StepRun[], facts: StepFacts): MatchedRuns {
   const states = commands.map((): CommandState => 'open');
   const matches: Match[] = [];
-  for (const run of withoutUndone(runs)) {
-    const typed = shapeOf(run.words);
+  const calls = withoutUndone(runs).flatMap((run) => shapesOf(run, commands).map((typed) => ({ run, typed })));
+  for (const { run, typed } of calls) {
     const positions = positionsMeantBy(run, typed, commands, states);
     const own = positions.map((position): Match => {
       const isRepeated = states[position] === 'worked';
@@ -66,6 +68,19 @@ export function matchRuns(commands: readonly CallShape[], runs: readonly StepRun
     matches.push(...own);
   }
   return { states, matches };
+}
+
+const [startAction, restartAction] = ['kafka-lab broker start', 'kafka-lab broker restart'];
+
+/** A run in the step's own terms: a restart counts as stops and starts, and a start completes a restart. */
+function shapesOf({ words, hasFailed }: StepRun, commands: readonly CallShape[]): readonly CallShape[] {
+  const stepHas = (action: string) => commands.some((each) => each.action === action);
+  if (!stepHas(restartAction))
+    return plainCallsOf(words)
+      .slice(0, hasFailed ? 1 : undefined)
+      .map(shapeOf);
+  const typed = shapeOf(words);
+  return [typed.action === startAction && !stepHas(startAction) ? { ...typed, action: restartAction } : typed];
 }
 
 /** Leaves out each `undo`, and the runs since the change that it has taken back. */
@@ -92,6 +107,13 @@ function positionsMeantBy(
   states: readonly CommandState[],
 ): readonly number[] {
   const candidates = [...commands.keys()].filter((at) => commands[at]!.action === typed.action);
+  const openStarts =
+    typed.action === startAction && optionValue(typed, 'all') !== undefined
+      ? candidates.filter((at) => states[at] !== 'worked')
+      : [];
+  // `start --all` stands for the next starts, up to another change.
+  const end = commands.findIndex(({ action, changes }, at) => at > openStarts[0]! && changes && action !== startAction);
+  if (openStarts.length > 0) return openStarts.filter((at) => end < 0 || at < end);
   const nodes = typed.targets.get('')?.value.split(' ') ?? [];
   const covered = candidates.filter((at) => nodes.includes(commands[at]!.targets.get('')?.value ?? ''));
   if (nodes.length > 1 && covered.length > 1) return covered;

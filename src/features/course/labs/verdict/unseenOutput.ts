@@ -1,3 +1,4 @@
+import { plainCallsOf } from '../../../common/command/arguments/restartCall';
 import type { LabAttempt } from '../attempt/labAttempt';
 import { type CallShape, shapeOf } from './callShape';
 import { otherTarget } from './slips';
@@ -11,7 +12,7 @@ export async function commandsWithUnseenOutput(attempt: LabAttempt): Promise<rea
   const { step, advisor, folder } = attempt;
   if (step.solution || (step.parts.at(-1)?.kind !== 'prose' && step.shownWhenDone.length === 0)) return [];
   const { all, pending, finalLooks, runs } = await StepCommands.of(attempt);
-  const typed = runs.map(({ words }) => shapeOf(words));
+  const typed = runs.flatMap(({ words }) => plainCallsOf(words).map(shapeOf));
   const sinceChange = typed.slice(typed.findLastIndex(({ changes }) => changes) + 1);
   const unseen = pending.filter((command) => {
     const candidates = finalLooks.includes(command) ? sinceChange : typed;

@@ -4,10 +4,11 @@ import { resetStepRuns, stepRunsIn } from '../../../../storage/files/stepRuns';
 import { activeLab, clusterFileIn, setActiveLab } from '../../../../storage/locations/clusterPaths';
 import { isPractising, practiceFolder, practiceLabId } from '../../../../storage/locations/practiceFolder';
 import { keepBrokenCluster } from '../../../../storage/store/clusterFile';
+import { plainCallsOf } from '../../../common/command/arguments/restartCall';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { userLanguage } from '../../../common/command/language';
 import { Sandbox } from '../../labs/running/sandbox';
-import { type CallShape, shapeOf, shapeOfCommand } from '../../labs/verdict/callShape';
+import { type CallShape, callOf, shapeOf } from '../../labs/verdict/callShape';
 import { isSameCall } from '../../labs/verdict/slips';
 import { type Exercise, readExercise } from '../format/exercise';
 import { filled } from '../format/variation';
@@ -94,13 +95,17 @@ export class Round {
   }
 
   get typedCalls(): readonly CallShape[] {
-    return (stepRunsIn(practiceFolder(this.home)) ?? []).map(({ words }) => shapeOf(words));
+    return (stepRunsIn(practiceFolder(this.home)) ?? []).flatMap(({ words }) => plainCallsOf(words).map(shapeOf));
   }
 
   /** Whether the learner has typed the calls of the solution, in any spelling. */
   get usedUsualWay(): boolean {
     const typed = this.typedCalls;
-    const usual = this.exercise.solution.map(shapeOfCommand).filter(({ tool }) => tool !== undefined);
+    const usual = this.exercise.solution
+      .map(callOf)
+      .flatMap(plainCallsOf)
+      .map(shapeOf)
+      .filter(({ tool }) => tool !== undefined);
     return usual.every((call) => typed.some((each) => isSameCall(each, call)));
   }
 

@@ -32,6 +32,19 @@ test.each([
 });
 
 test.each([
+  ['stop 1, start 1, stop 2, start 2', 'restart 1', 'worked worked open open'],
+  ['stop 1, start 1, stop 2, start 2', 'restart 1 2', 'worked worked worked worked'],
+  ['stop 1, start 1, stop 2, start 2', 'restart 3', 'open open open open'],
+  ['stop 1, start 1, stop 2, start 2', 'stop 1, start --all', 'worked worked open open'],
+  ['stop 1 2, start 1, start 2', 'stop 1 2, start --all', 'worked worked worked'],
+  ['restart 1, restart 2', 'stop 1, start 1', 'worked open'],
+  ['restart 1, restart 2', 'restart 2', 'open worked'],
+])('the step "%s" after "%s"', (step, typed, expected) => {
+  const lines = (calls: string) => calls.split(', ').map((call) => `kafka-lab broker ${call}`);
+  expect(match(lines(step), lines(typed)).states.join(' ')).toBe(expected);
+});
+
+test.each([
   ['kafka-topics.sh --topic=orders --describe --bootstrap-server b:2', show],
   ['kafka-lab broker stop 1', 'kafka-lab broker stop 1 2'],
   ['kafka-lab ledger', 'kafka-lab ledger orders'],
