@@ -11,14 +11,18 @@ export function addLedgerCommand(program: Command, context: CliContext): void {
     .command('ledger')
     .purpose('reads', { on: 'topic' })
     .argument(
-      '[topic]',
+      '[topic-or-partition]',
       'a topic, a list with commas, or a regular expression; default: all but the internal ones',
       topicPattern,
     )
     .description('list every record: whether it was acknowledged, which brokers have it, and why it was lost')
+    .option('--all', 'on a terminal, also print what does not fit the screen')
     .option('--problems', 'only records that were lost or refused')
     .option('--summary', 'only the numbers of acknowledged, lost and refused records')
     .addOption(formatOption())
-    .addHelpText('after', example('kafka-lab ledger', 'kafka-lab ledger payments --problems'))
+    .addHelpText(
+      'after',
+      example('kafka-lab ledger', 'kafka-lab ledger orders-0', 'kafka-lab ledger payments --problems'),
+    )
     .action((pattern: TopicPattern | undefined, options: LedgerOptions) => printLedger(context, pattern, options));
 }

@@ -1,69 +1,61 @@
+import { Tail } from '../../base/tail';
 import { printEnvelope } from '../../base/text/envelope';
-import { english, type Translator } from '../../base/text/phrase';
-import type { EventGroup } from '../../sim/model/event';
+import { english } from '../../base/text/phrase';
 import type { StoredCluster } from '../../sim/model/storedCluster';
-import { requireTopic, type TopicPattern } from '../common/command/arguments/topicPattern';
+import { optionalSelection, type SelectionOptions } from '../common/command/arguments/selection';
 import type { CliContext } from '../common/command/context';
 import { keepsOldText } from '../common/command/oldReleases/oldText';
-import { terminalCanvas } from '../common/command/printing/canvas';
-import type { FormatOption } from '../common/command/printing/output';
-import { printCode } from '../common/command/printing/output';
-import { type EventOverview, eventLine, eventLines, eventOverview, isProblem } from './status/events';
+import { type Canvas, terminalCanvas } from '../common/command/printing/canvas';
+import { type FormatOption, printCode } from '../common/command/printing/output';
+import { commandWith, drawnToFit, freeRows } from '../common/command/printing/scrolling';
+import { type EventOverview, eventLine, eventLines } from './status/events';
 import { withTimerPlan } from './status/scheduled';
+import { selectedEvents } from './status/selectedEvents';
 
-export interface EventsOptions extends FormatOption {
+export interface EventsOptions extends FormatOption, SelectionOptions {
   readonly all?: boolean;
   readonly last?: number;
   readonly oneline?: boolean;
   readonly problems?: boolean;
-  readonly topic?: TopicPattern;
 }
 
 /** `kafka-lab events` */
 export async function printEvents(context: CliContext, options: EventsOptions): Promise<void> {
   const canvas = await terminalCanvas(context);
+  const { all, last, oneline, problems, format } = options;
   context.open().read((view) => {
-    const events = selectedEvents(view, options, options.format === 'json' ? english : canvas.translate);
-    if (options.format === 'json') return printEnvelope(context.print, 'events', events);
-    const shown = keepsOldText(canvas) ? events : mapped(events, (each) => withTimerPlan(view, each, canvas.translate));
-    if (options.oneline) for (const event of shown) printCode(context, eventLine(event, canvas));
-    else for (const line of eventLines(shown, canvas)) context.out(line);
+    const selection = optionalSelection(view, options, () => view.events.topics());
+    const translate = format === 'json' ? english : canvas.translate;
+    const events = selectedEvents(view, { selection, all, last, problems }, translate);
+    if (format === 'json') return printEnvelope(context.print, 'events', events);
+    const shown = keepsOldText(canvas) ? events : withTimerPlans(view, events, canvas);
+    if (oneline) {
+      for (const event of shown) printCode(context, eventLine(event, canvas));
+      return;
+    }
+    const isWhole = all || last !== undefined || !Number.isFinite(freeRows(context));
+    for (const line of isWhole ? eventLines(shown, canvas) : lastScreen(context, shown, canvas)) context.out(line);
   });
 }
 
-/** The entries that the options select. Without --all, similar events with the same cause are one entry. */
-function* selectedEvents(
+function* withTimerPlans(
   view: StoredCluster,
-  { all, last, topic, problems }: EventsOptions,
-  translate: Translator,
+  events: Iterable<EventOverview>,
+  { translate }: Canvas,
 ): Iterable<EventOverview> {
-  const knownTopics = topic && view.events.topics();
-  if (topic) requireTopic(view, topic, knownTopics!);
-  const topics = knownTopics?.filter((name) => topic!.matches(name));
-  if (!all && !problems && last !== undefined) {
-    for (const group of view.events.lastGrouped(last, topics, /* untilOffset */ undefined, translate))
-      yield eventOverview(group, translate);
-    return;
-  }
-  const groups = all ? mapped(view.events.all(topics, translate), groupOfOne) : view.events.grouped(topics, translate);
-  const events = mapped(groups, (group) => eventOverview(group, translate));
-  yield* lastOf(problems ? filtered(events, isProblem) : events, last);
+  for (const event of events) yield withTimerPlan(view, event, translate);
 }
 
-const groupOfOne = (first: EventGroup['first']): EventGroup => ({ first, count: 1 });
-
-function* mapped<T, R>(values: Iterable<T>, change: (value: T) => R): Iterable<R> {
-  for (const value of values) yield change(value);
-}
-
-function* filtered<T>(values: Iterable<T>, matches: (value: T) => boolean): Iterable<T> {
-  for (const value of values) if (matches(value)) yield value;
-}
-
-/** The last `count` values, or all values if `count` is undefined. Keeps at most twice `count` values in memory. */
-function* lastOf<T>(values: Iterable<T>, count: number | undefined): Iterable<T> {
-  if (count === undefined) return yield* values;
-  const buffer: T[] = [];
-  for (const value of values) if (buffer.push(value) > 2 * count) buffer.splice(0, count);
-  yield* buffer.slice(-count);
+/** The latest events that fit the screen, below the command that shows all of them. */
+function lastScreen(context: CliContext, events: Iterable<EventOverview>, canvas: Canvas): readonly string[] {
+  const { paint, translate } = canvas;
+  const { count, values } = new Tail<EventOverview>(freeRows(context)).addAll(events);
+  if (count === 0) return [translate(['There are no such events.'])];
+  const command = commandWith(context, '--last', String(count));
+  return drawnToFit(context, count, (shownCount) => [
+    ...(shownCount < count
+      ? [paint.faint(translate(['Earlier events left out: {0}. See all: {1}', count - shownCount, command]))]
+      : []),
+    ...eventLines(values.slice(-shownCount), canvas),
+  ]);
 }

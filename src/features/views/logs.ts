@@ -1,5 +1,6 @@
 import { logTime } from '../../base/jvm/dates';
 import { isStrayFile } from '../../base/strayFiles';
+import { Tail } from '../../base/tail';
 import { printEnvelope } from '../../base/text/envelope';
 import { unlessFailed } from '../../base/unlessFailed';
 import { withWriteErrors } from '../../host/files/fileErrors';
@@ -24,6 +25,8 @@ import { sleepUntilChange } from '../common/command/cluster/sleepUntilChange';
 import { type CliContext, CliRefusal } from '../common/command/context';
 import { localized } from '../common/command/language';
 import type { FormatOption } from '../common/command/printing/output';
+import { ownRows } from '../common/command/printing/ownText';
+import { commandWith, freeRows, heightOf } from '../common/command/printing/scrolling';
 
 export interface LogOptions extends FormatOption {
   readonly file?: LogFile;
@@ -55,16 +58,11 @@ function limitHeapGrowth(view: StoredCluster): void {
 export async function printLog(context: CliContext, id: number, options: LogOptions): Promise<void> {
   const { path, packageFolder } = context;
   const isJson = options.format === 'json';
-  /**
-   * If this list is defined, lines are collected here instead of being printed. With `--last N`, old lines are dropped
-   * whenever the list has more than 2 * N lines.
-   */
-  let pendingLines: (readonly [NodeLogLine, string])[] | undefined;
-  const { last = Number.POSITIVE_INFINITY } = options;
-  const onLine = (line: NodeLogLine, text: string): void => {
-    if (!pendingLines) context.print(text);
-    else if (pendingLines.push([line, text]) > 2 * last) pendingLines.splice(0, pendingLines.length - last);
-  };
+  const maxRows = isJson || options.last !== undefined ? Number.POSITIVE_INFINITY : freeRows(context);
+  const { last = maxRows } = options;
+  /** While this is defined, it collects the lines instead of their being printed. */
+  let pending: Tail<readonly [NodeLogLine, string]> | undefined;
+  const onLine = (line: NodeLogLine, text: string): void => (pending ? pending.add([line, text]) : context.print(text));
   let logs: NodeLogs | undefined;
   const read = (view: StoredCluster): void => {
     if (logs?.canContinueWith(view)) return logs.read(view);
@@ -74,16 +72,22 @@ export async function printLog(context: CliContext, id: number, options: LogOpti
     const nodes = attempt ? [attempt] : chosenNodes(view, [id]);
     // By default, print server.log, the first of `logFiles`. A KRaft controller adds controller.log, the second.
     const files = options.file ? [options.file] : logFiles.slice(0, isController(nodes[0]!) ? 2 : 1);
-    pendingLines = isJson || options.last !== undefined ? [] : undefined;
+    pending = isJson || Number.isFinite(last) ? new Tail(last) : undefined;
     logs = new NodeLogs(view, readLogTexts(packageFolder), readerOf(nodes, files, options, onLine));
     logs.read(view);
-    const lines = pendingLines?.slice(Math.max(0, pendingLines.length - last)) ?? [];
-    pendingLines = undefined;
+    const { values: lines = [], count = 0 } = pending ?? {};
+    pending = undefined;
     if (isJson)
       printEnvelope(
         context.print,
         'log',
         lines.map(([line]) => line),
+      );
+    else if (Number.isFinite(maxRows))
+      printEnd(
+        context,
+        lines.map(([, text]) => text),
+        count,
       );
     else for (const [, text] of lines) context.print(text);
   };
@@ -96,6 +100,18 @@ export async function printLog(context: CliContext, id: number, options: LogOpti
   } finally {
     wakeUp.stop();
   }
+}
+
+/** Prints as many of a log's last lines as fit the screen. @param count the number of all its lines */
+function printEnd(context: CliContext, lines: readonly string[], count: number): void {
+  const command = commandWith(context, '--last', String(count));
+  const screenOf = (shownCount: number) => {
+    const note = localized(context, ['Earlier lines left out: {0}. See all: {1}', count - shownCount, command]);
+    return [...(shownCount < count ? ownRows(note, context.columns) : []), ...lines.slice(-shownCount)];
+  };
+  let shownCount = lines.length;
+  while (shownCount > 1 && heightOf(screenOf(shownCount), context.columns) > freeRows(context)) shownCount--;
+  for (const line of screenOf(shownCount)) context.print(line);
 }
 
 /** A process with this id that kafka-server-start could not start. It has a log, although it never became a node. */

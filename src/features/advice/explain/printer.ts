@@ -10,7 +10,8 @@ import { causePhrase } from '../../../sim/story/causeText';
 import type { CliContext } from '../../common/command/context';
 import { ShownCommands } from '../../common/command/hints/shownCommands';
 import { userLanguage } from '../../common/command/language';
-import { scrollsAway } from '../../common/command/printing/scrolling';
+import { freeRows, scrollsAway } from '../../common/command/printing/scrolling';
+import { CauseHeadings } from '../../views/status/causeHeadings';
 
 /** The maximum width of a line, because wider text is hard to read. */
 const maxColumns = 100;
@@ -28,6 +29,8 @@ export interface Row {
 export class ExplainPrinter {
   private readonly shown = new ShownCommands();
   private rowCount = 0;
+  /** Of the events that were printed since the last heading. */
+  private causeHeadings: CauseHeadings | undefined;
 
   private constructor(
     private readonly context: CliContext,
@@ -42,6 +45,7 @@ export class ExplainPrinter {
   }
 
   printHeading(text: Phrase): void {
+    this.causeHeadings = undefined;
     this.printWholeLine(this.paint.heading(this.translate(text)));
   }
 
@@ -59,6 +63,11 @@ export class ExplainPrinter {
     return scrollsAway(this.context, this.rowCount);
   }
 
+  /** The rows that are left on the screen. Infinite in a pipe. */
+  get rowsLeft(): number {
+    return freeRows(this.context) - this.rowCount;
+  }
+
   /** Each line is indented by `indent` blanks. */
   printMarkdown(markdown: Phrase, indent = 0): void {
     const text = this.shown.inMarkdown(this.translate(markdown));
@@ -74,15 +83,22 @@ export class ExplainPrinter {
   }
 
   /**
-   * Prints an event and its cause, on one line if both fit.
+   * Prints an event and its cause, on one line if both fit. A terminal gets the cause above the event.
    * @param printedCommand a command that was already printed; it is not repeated as the cause
    */
   printEvent({ timeMs, subject, what, cause }: ClusterEvent, printedCommand = ''): void {
+    const isPrinted = cause.kind === 'command' && shellText(cause.words) === printedCommand;
+    const causeText = this.translate(causePhrase(cause));
+    if (Number.isFinite(this.rowsLeft)) {
+      const { paint, translate, columns } = this;
+      this.causeHeadings ??= new CauseHeadings({ paint, translate, columns: columns - 2 });
+      const heading = isPrinted ? [] : this.causeHeadings.above({ timeMs, cause, why: causeText });
+      for (const row of heading) this.printWholeLine(`  ${row}`);
+      this.printText(`${subject}: ${what}`, isPrinted ? 2 : 4);
+      return;
+    }
     const eventText = `${timeText(timeMs)} ${subject}: ${what}`;
-    const why =
-      cause.kind === 'command' && shellText(cause.words) === printedCommand
-        ? ''
-        : `(${this.translate(causePhrase(cause))})`;
+    const why = isPrinted ? '' : `(${causeText})`;
     // The line also needs 3 blanks: two for the indentation, and one between the event and its cause.
     if (displayWidth(eventText) + displayWidth(why) + 3 < this.columns)
       this.printText(`${eventText} ${why}`.trimEnd(), 2);

@@ -1,4 +1,6 @@
+import { partitionText } from '../../../base/protocol/topicPartition';
 import { acksText } from '../../../base/text/acksText';
+import { wrapLine } from '../../../base/text/columns';
 import { printEnvelope } from '../../../base/text/envelope';
 import { countPhrase, english, joinPhrases, type Phrase, type Translator } from '../../../base/text/phrase';
 import type { Topic } from '../../../sim/model/cluster';
@@ -15,20 +17,26 @@ import type { RetryEffect } from '../../../sim/model/records';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../sim/model/topicNames';
 import { dropPhrase, lossPhrase, neededEvents } from '../../../sim/story/lossText';
-import { requireTopic, type TopicPattern } from '../../common/command/arguments/topicPattern';
+import { type Selection, selectionOf, selects } from '../../common/command/arguments/selection';
+import type { TopicPattern } from '../../common/command/arguments/topicPattern';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { showsHints } from '../../common/command/hints/hint';
 import { keepsOldText } from '../../common/command/oldReleases/oldText';
 import { type Canvas, terminalCanvas } from '../../common/command/printing/canvas';
-import { type FormatOption, printWrapped } from '../../common/command/printing/output';
+import type { FormatOption } from '../../common/command/printing/output';
 import { recordText } from '../../common/command/printing/recordText';
+import { commandWith, drawnToFit, freeRows } from '../../common/command/printing/scrolling';
+import { mostUrgent } from '../status/draw';
 import { staleLeaders, staleLeaderTexts } from '../status/staleLeaders';
-import { type LedgerEntry, ledgerLines, type TranslatedLoss } from './ledgerLines';
+import { isProblemEntry, type LedgerEntry, ledgerLines, type TranslatedLoss } from './ledgerLines';
+import { NotableEntries, recordRows } from './ledgerScreen';
 import { whyKillLostNothing } from './luckyKill';
 
 /** The counts of one topic. `--format json` prints these fields. */
 interface TopicSummary {
   readonly topic: string;
+  /** Set if the counts are only of this partition. */
+  readonly partition?: number;
   records: number;
   acknowledged: number;
   lost: number;
@@ -48,6 +56,7 @@ interface MissingReason {
 }
 
 export interface LedgerOptions extends FormatOption {
+  readonly all?: boolean;
   readonly summary?: boolean;
   readonly problems?: boolean;
 }
@@ -62,13 +71,19 @@ export async function printLedger(
   const translate = options.format === 'json' ? english : canvas.translate;
   context.open().read((view) => {
     const summaries: TopicSummary[] = [];
-    const topics = topicsOf(view, pattern);
+    const selection = pattern && selectionOf(view, pattern, { reportsOnlyTopics: keepsOldText(canvas) });
+    const topics = topicsOf(view, selection);
+    const partition = selection?.partition?.partition;
     // A stale leader does not know that it was replaced. That can happen only while a link is cut.
-    const stale = staleLeaders(view, view.cuts().length > 0 ? topics.flatMap((each) => view.partitions(each)) : []);
+    const suspects = view.cuts().length > 0 ? topics.flatMap((each) => view.partitions(each)) : [];
+    const stale = staleLeaders(
+      view,
+      suspects.filter((each) => !selection || selects(selection, each)),
+    );
     const isComplete = options.format === 'json' || !keepsOldText(canvas);
     const listsAll = !options.summary && !options.problems;
     const entries = selectedEntries(
-      ledgerEntries(view, topics, summaries, translate, { isComplete, listsAll }),
+      ledgerEntries(view, topics, summaries, translate, { isComplete, listsAll, partition }),
       options,
     );
     const deletedTopics = (pattern ? [] : view.ledger.lossesOfDeletedTopics()).map((each) => ({
@@ -82,24 +97,66 @@ export async function printLedger(
         ...(deletedTopics.length > 0 && { deletedTopics }),
         ...(stale.length > 0 && { staleLeaders: stale }),
       });
-    if (!options.summary) for (const entry of entries) for (const line of ledgerLines(entry, canvas)) context.out(line);
-    for (const summary of completedSummaries(entries, summaries))
-      for (const text of summaryTexts(summary, canvas)) printWrapped(context, text);
-    for (const { topic, lost, lostBy } of deletedTopics) {
-      const causes = joinPhrases(lossTexts(lostBy, canvas)) ?? '';
-      printWrapped(context, canvas.paint.bad(translate(['{0} (deleted topic): {1} lost: {2}', topic, lost, causes])));
+    const closingLines = () => {
+      const { paint } = canvas;
+      const lines = deletedTopics.map(({ topic, lost, lostBy }) => {
+        const causes = joinPhrases(lossTexts(lostBy, canvas)) ?? '';
+        return paint.bad(translate(['{0} (deleted topic): {1} lost: {2}', topic, lost, causes]));
+      });
+      for (const text of staleLeaderTexts(stale)) lines.push(paint.bad(translate(text)));
+      if (summaries.length + deletedTopics.length === 0) lines.push(translate(['There are no topics yet.']));
+      if (keepsOldText(canvas) || !showsHints(context.streams) || summaries.some(({ lost }) => lost > 0)) return lines;
+      const hint = topics.map((topic) => whyKillLostNothing(view, topic)).find(Boolean);
+      return hint ? [...lines, paint.faint(translate(hint))] : lines;
+    };
+    if (!options.all && !options.summary && Number.isFinite(freeRows(context))) {
+      const notable = new NotableEntries(entries, freeRows(context));
+      for (const line of oneScreen(context, notable, summaries, closingLines(), canvas)) context.out(line);
+      return;
     }
-    for (const text of staleLeaderTexts(stale)) printWrapped(context, canvas.paint.bad(translate(text)));
-    if (summaries.length + deletedTopics.length === 0) context.out(translate(['There are no topics yet.']));
-    if (keepsOldText(canvas) || !showsHints(context.streams) || summaries.some(({ lost }) => lost > 0)) return;
-    const hint = topics.map((topic) => whyKillLostNothing(view, topic)).find(Boolean);
-    if (hint) printWrapped(context, canvas.paint.faint(translate(hint)));
+    if (!options.summary) for (const line of recordLines(entries, canvas)) context.out(line);
+    for (const summary of completedSummaries(entries, summaries))
+      for (const text of summaryTexts(summary, canvas)) context.out(text);
+    for (const line of closingLines()) context.out(line);
   });
 }
 
+function* recordLines(entries: Iterable<LedgerEntry>, canvas: Canvas): Iterable<string> {
+  if (!keepsOldText(canvas)) return yield* recordRows(entries, canvas);
+  for (const entry of entries) yield* ledgerLines(entry, canvas);
+}
+
+/** The counts of the topics get up to a third of the screen, and the records get the rest. */
+function oneScreen(
+  context: CliContext,
+  entries: NotableEntries,
+  summaries: readonly TopicSummary[],
+  closingLines: readonly string[],
+  canvas: Canvas,
+): readonly string[] {
+  const { paint, translate } = canvas;
+  const listed = mostUrgent(summaries, Math.ceil(freeRows(context) / 3), urgencyOf);
+  const end = [...listed.flatMap((summary) => [...summaryTexts(summary, canvas)]), ...closingLines];
+  return drawnToFit(context, entries.count, (shownCount) => {
+    const lines = [...recordRows(entries.first(shownCount), canvas)];
+    const unlisted: Phrase[] = [];
+    if (shownCount < entries.count) unlisted.push(countPhrase(entries.count - shownCount, 'record'));
+    if (listed.length < summaries.length) unlisted.push(countPhrase(summaries.length - listed.length, 'topic'));
+    const counts = joinPhrases(unlisted, '{0}, {1}');
+    if (counts)
+      lines.push(paint.faint(translate(['Not listed: {0}. See all: {1}', counts, commandWith(context, '--all')])));
+    return lines.length > 0 ? [...lines, '', ...end] : end;
+  });
+}
+
+function urgencyOf({ lost, refused, missingWithAcks0, doubled, reordered, records }: TopicSummary): number {
+  if (lost > 0) return 3;
+  if (refused > 0 || missingWithAcks0 || doubled || reordered) return 2;
+  return records > 0 ? 1 : 0;
+}
+
 function* selectedEntries(entries: Iterable<LedgerEntry>, { problems }: LedgerOptions): Iterable<LedgerEntry> {
-  for (const entry of entries)
-    if (!problems || ['lost', 'never acknowledged', 'refused', 'missing'].includes(entry.fate)) yield entry;
+  for (const entry of entries) if (!problems || isProblemEntry(entry)) yield entry;
 }
 
 /** `ledgerEntries` fills `summaries` while it yields entries. So this reads the remaining entries first. */
@@ -111,11 +168,15 @@ function* completedSummaries(
   yield* summaries;
 }
 
-function topicsOf(view: StoredCluster, pattern: TopicPattern | undefined): readonly Topic[] {
-  const topics = view.topics();
-  if (!pattern) return topics.filter((topic) => !isInternalTopic(topic.name));
-  requireTopic(view, pattern);
-  return topics.filter(({ name }) => pattern.matches(name));
+function topicsOf(view: StoredCluster, selection: Selection | undefined): readonly Topic[] {
+  return view.topics().filter(({ name }) => (selection ? selection.matches(name) : !isInternalTopic(name)));
+}
+
+interface EntryScope {
+  readonly isComplete: boolean;
+  /** False allows to leave out records without a problem. */
+  readonly listsAll: boolean;
+  readonly partition: number | undefined;
 }
 
 /** Yields the records of topics one by one. After a topic's last record, it adds the topic to `summaries`. */
@@ -124,8 +185,9 @@ function* ledgerEntries(
   topics: readonly Topic[],
   summaries: TopicSummary[],
   translate: Translator,
-  { isComplete, listsAll }: { readonly isComplete: boolean; readonly listsAll: boolean },
+  { isComplete, listsAll, partition }: EntryScope,
 ): Iterable<LedgerEntry> {
+  const range = partition === undefined ? undefined : { partition, from: 0, to: Number.MAX_SAFE_INTEGER };
   for (const topic of topics) {
     const summary: TopicSummary = { topic: topic.name, records: 0, acknowledged: 0, lost: 0, refused: 0, lostBy: [] };
     /** Losses by text and time. An election can affect many partitions, but is listed once. */
@@ -138,9 +200,10 @@ function* ledgerEntries(
       if (isAcknowledged) summary.acknowledged += records;
       if (retry) summary[retry] = (summary[retry] ?? 0) + records;
     };
-    const fates = listsAll
-      ? view.ledger.fates(topic)
-      : view.ledger.notableFates(topic, (batch) => count(batch, batch.recordCount, retryEffects?.get(batch.record)));
+    const fates =
+      listsAll || range
+        ? view.ledger.fates(topic, range)
+        : view.ledger.notableFates(topic, (batch) => count(batch, batch.recordCount, retryEffects?.get(batch.record)));
     for (const entry of requireIntact(fates)) {
       if (entry.fate === 'lost') summary.lost++;
       const loss = entry.lostBy && translateLoss(entry.lostBy, translate);
@@ -158,6 +221,7 @@ function* ledgerEntries(
       yield writtenEntry(entry, retry, translate);
     }
     for (const refused of view.ledger.refusedWrites(topic)) {
+      if (range && refused.partition !== partitionText({ topic: topic.name, partition: range.partition })) continue;
       if (!missedLeader(refused.refusal)) summary.refused++;
       if (refused.refusal.acks === 0) countMissing(translate(dropPhrase(refused.refusal)));
       yield refusedEntry(topic, refused, translate);
@@ -166,6 +230,7 @@ function* ledgerEntries(
     const records = reasons.reduce((sum, each) => sum + each.records, 0);
     summaries.push({
       ...summary,
+      ...(range && { partition: range.partition }),
       lostBy: [...lostBy.values()],
       ...(records > 0 && { missingWithAcks0: { records, reasons } }),
     });
@@ -235,13 +300,13 @@ function translateLoss({ alsoNeeded, ...loss }: LossEvent, translate: Translator
 }
 
 function* summaryTexts(summary: TopicSummary, canvas: Canvas): Iterable<string> {
-  const { paint, translate } = canvas;
+  const { paint, translate, columns } = canvas;
   const { refused, missingWithAcks0: missing, doubled, reordered } = summary;
   let text = verdictText(summary, canvas);
   if (refused > 0) text = translate(['{0}; {1} refused', text, refused]);
   if (doubled) text = translate(['{0}; {1} doubled by a retry', text, doubled]);
   if (reordered) text = translate(['{0}; {1} reordered by a retry', text, reordered]);
-  if (!missing) return yield text;
+  if (!missing) return yield* columns === undefined ? [text] : wrapLine(text, columns);
   yield paint.bad(translate(['{0}; {1} sent with acks=0 and not in the topic:', text, missing.records]));
   for (const { records, what } of missing.reasons) yield `  ${translate(countPhrase(records, 'record'))}: ${what}`;
 }
@@ -253,7 +318,8 @@ function lossTexts(losses: readonly TranslatedLoss[], canvas: Canvas): readonly 
 
 function verdictText(summary: TopicSummary, canvas: Canvas): string {
   const { paint, translate } = canvas;
-  const { topic, records, acknowledged, lost, lostBy, missingWithAcks0 } = summary;
+  const { partition, records, acknowledged, lost, lostBy, missingWithAcks0 } = summary;
+  const topic = partition === undefined ? summary.topic : partitionText({ topic: summary.topic, partition });
   const written = countPhrase(records, 'record');
   if (lost > 0) {
     const counts: Phrase = ['{0}: {1} written, {2} acknowledged, {3} lost', topic, written, acknowledged, lost];

@@ -52,45 +52,57 @@ const maxValueLength = 24;
 const positionColumns = 14;
 const ackColumns = 25;
 
-/**
- * Formats an entry: its value, its position and its status. In a narrow terminal the status has its own line. If the
- * record was removed or refused, another line shows the reason.
- */
-export function* ledgerLines(entry: LedgerEntry, { paint, translate, columns }: Canvas): Iterable<string> {
-  const { value, partition, offset, leaderEpoch, heldBy, fate, transaction, error, retry } = entry;
-  const removedBy = entry.lostBy ?? entry.takenBy;
-  const colour =
-    { committed: paint.good, lost: paint.bad, refused: paint.bad, missing: paint.bad }[fate as string] ?? paint.warning;
-  const recordText = [
+/** Whether the record was lost or refused. */
+export function isProblemEntry({ fate }: LedgerEntry): boolean {
+  return ['lost', 'never acknowledged', 'refused', 'missing'].includes(fate);
+}
+
+/** An entry for a pipe: its value, its position and its status. Each note has a line of its own. */
+export function* ledgerLines(entry: LedgerEntry, canvas: Canvas): Iterable<string> {
+  const { translate } = canvas;
+  const { value, partition, offset, leaderEpoch } = entry;
+  yield [
     padEnd(shortened(value ?? 'null', maxValueLength), maxValueLength),
     padEnd(offset === null ? partition : `${partition} ${offset}`, positionColumns),
     padEnd(
       leaderEpoch === null ? '' : translate(['epoch {0}', leaderEpoch]),
       displayWidth(translate(['epoch {0}', 0])),
     ),
-  ].join('  ');
-  const statusText = [
     padEnd(translate(ackPhrase(entry)), ackColumns),
-    padEnd(
-      translate(['on {0}', heldBy.length > 0 ? heldBy.join() : ['none']]),
-      displayWidth(translate(['on {0}', '1,2,3'])),
-    ),
-    colour(translate([fate === 'never acknowledged' ? 'gone' : fate])),
+    padEnd(translate(holdersPhrase(entry)), displayWidth(translate(['on {0}', '1,2,3']))),
+    statusOf(entry, canvas),
   ].join('  ');
-  const line = `${recordText}  ${statusText}`;
-  if (columns === undefined || displayWidth(line) <= columns) yield line;
-  else yield* [recordText.trimEnd(), `  ${statusText}`];
+  for (const { text, colour } of notesOf(entry, canvas)) yield colour(`    ${text}`);
+}
+
+export function holdersPhrase({ heldBy }: LedgerEntry): Phrase {
+  return ['on {0}', heldBy.length > 0 ? heldBy.join() : ['none']];
+}
+
+export function statusOf({ fate }: LedgerEntry, { paint, translate }: Canvas): string {
+  const colour =
+    { committed: paint.good, lost: paint.bad, refused: paint.bad, missing: paint.bad }[fate as string] ?? paint.warning;
+  return colour(translate([fate === 'never acknowledged' ? 'gone' : fate]));
+}
+
+/** Why the record was removed or refused, and what a transaction or a retry has done to it. */
+export function* notesOf(
+  { fate, transaction, error, retry, lostBy, takenBy }: LedgerEntry,
+  { paint, translate, columns }: Canvas,
+): Iterable<{ readonly text: string; readonly colour: (text: string) => string }> {
+  const note = (phrase: Phrase, colour = paint.faint) => ({ text: translate(phrase), colour });
+  const removedBy = lostBy ?? takenBy;
   const causes = removedBy && neededEvents(removedBy, !keepsOldText({ columns }));
   const why: Phrase | undefined = causes ? ['cause: {0}', lossSummary(causes)] : error;
-  if (why !== undefined) yield paint.faint(`    ${translate(why)}`);
-  if (fate === 'waiting' && transaction === 'open') yield paint.faint(`    ${translate(['its transaction is open'])}`);
+  if (why !== undefined) yield note(why);
+  if (fate === 'waiting' && transaction === 'open') yield note(['its transaction is open']);
   if (fate === 'lost' && transaction === 'commit lost')
-    yield paint.faint(`    ${translate(['its commit marker is gone, so a later marker has aborted it'])}`);
-  if (retry) yield paint.warning(`    ${translate([retryTexts[retry]])}`);
+    yield note(['its commit marker is gone, so a later marker has aborted it']);
+  if (retry) yield note([retryTexts[retry]], paint.warning);
 }
 
 /** The producer's acks setting, and the response that the producer got. */
-function ackPhrase({ acks, promised, fate }: LedgerEntry): Phrase {
+export function ackPhrase({ acks, promised, fate }: LedgerEntry): Phrase {
   if (promised === null && fate === 'refused') return ['acks={0}: an error', acks];
   if (promised === null) return [acks === '0' ? 'acks={0}: did not wait' : 'acks={0}: no answer', acks];
   return [promised === 'isr' ? 'acks={0}: the ISR got it' : 'acks={0}: the leader got it', acks];

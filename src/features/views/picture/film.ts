@@ -99,11 +99,13 @@ export class Film {
    * @param hasTopic selects the topics that are shown; by default all except Kafka's own
    * @param logs provides the nodes' log lines. Without it, the film is for the text or SVG of `kafka-lab timeline`:
    * its frames have no steps, log lines, alerts, znodes or metadata records
+   * @param partition selects only the partition with this number
    */
   constructor(
     private readonly hasTopic?: (name: string) => boolean,
     private readonly translate: Translator = english,
     private readonly logs?: LogTail,
+    private readonly partition?: number,
   ) {}
 
   /**
@@ -140,6 +142,7 @@ export class Film {
       translate: this.translate,
       overviewCache: this.overviewCache,
       countCache: this.countCache,
+      partition: this.partition,
       isForTimeline: this.logs === undefined,
       ...(this.hasTopic && { hasTopic: this.hasTopic }),
     };

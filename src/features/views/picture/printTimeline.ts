@@ -2,32 +2,33 @@ import type { Translator } from '../../../base/text/phrase';
 import { absolutePath } from '../../../host/process/commandState';
 import { LogTail } from '../../../sim/nodeLogs/logTail';
 import { writeOutput } from '../../common/command/arguments/outputFile';
-import { requireTopic, type TopicPattern } from '../../common/command/arguments/topicPattern';
+import { optionalSelection, type SelectionOptions } from '../../common/command/arguments/selection';
 import type { CliContext } from '../../common/command/context';
 import { userLanguage } from '../../common/command/language';
+import { keepsOldText } from '../../common/command/oldReleases/oldText';
 import { terminalCanvas } from '../../common/command/printing/canvas';
+import { timelineScreen } from './timelineScreen';
 
-export interface TimelineOptions {
-  readonly topic?: TopicPattern;
+export interface TimelineOptions extends SelectionOptions {
+  readonly all?: boolean;
   readonly svg?: string;
   readonly html?: string;
 }
 
 /** `kafka-lab timeline` */
-export async function printTimeline(context: CliContext, { topic, svg, html }: TimelineOptions): Promise<void> {
+export async function printTimeline(context: CliContext, options: TimelineOptions): Promise<void> {
+  const { all = false, svg, html } = options;
   const [{ Film }, { timelineOf, timelineLines }] = await Promise.all([import('./film'), import('./timeline')]);
   const canvas = await terminalCanvas(context);
-  // A film has the cluster's state after each command or timer. Only the web page shows the nodes' log lines.
-  const film = new Film(
-    topic?.matches,
-    canvas.translate,
-    html === undefined ? undefined : new LogTail(context.packageFolder),
-  );
   const wholeFilm = context.open().read((view) => {
-    if (topic) requireTopic(view, topic);
-    return film.framesSinceLastCall(view);
+    const selection = optionalSelection(view, options);
+    // A film has the cluster's state after each command or timer. Only the web page shows the nodes' log lines.
+    const logs = html === undefined ? undefined : new LogTail(context.packageFolder);
+    const film = new Film(selection?.matches, canvas.translate, logs, selection?.partition?.partition);
+    const frames = film.framesSinceLastCall(view);
+    film.close();
+    return frames;
   });
-  film.close();
   const timeline = timelineOf(wholeFilm);
   if (svg !== undefined) {
     const { timelineSvg, svgMarker } = await import('./svg');
@@ -38,7 +39,9 @@ export async function printTimeline(context: CliContext, { topic, svg, html }: T
     const page = filmPage(context.packageFolder, [wholeFilm], userLanguage(context));
     write(canvas.translate, context, html, page, /* marker */ /<title>.*?<\/title>/.exec(page)![0]);
   }
-  if (svg === undefined && html === undefined) for (const line of timelineLines(timeline, canvas)) context.out(line);
+  if (svg !== undefined || html !== undefined) return;
+  const lines = keepsOldText(canvas) ? timelineLines(timeline, canvas) : timelineScreen(context, timeline, canvas, all);
+  for (const line of lines) context.out(line);
 }
 
 /**

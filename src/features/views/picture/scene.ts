@@ -90,7 +90,7 @@ export interface Scene extends Omit<ClusterOverview, 'partitions'> {
 }
 
 /** The maximum number of partitions on the page. Those with the worst problems are chosen. */
-const maxPartitions = 120;
+export const maxScenePartitions = 120;
 /**
  * If the end offsets of a topic's shown partitions add up to more than this, the page does not draw the topic's
  * records. It shows only the offsets of the logs.
@@ -102,7 +102,7 @@ const maxZnodes = 24;
 const utf8 = new TextDecoder();
 
 /** Selects what a scene contains. By default, it has all topics except Kafka's own. */
-interface SceneScope extends Pick<PartitionScope, 'hasTopic' | 'overviewCache'> {
+interface SceneScope extends Pick<PartitionScope, 'hasTopic' | 'partition' | 'overviewCache'> {
   readonly countCache?: TopicCache<PartitionCounts>;
   readonly translate?: Translator;
   /** Leaves out alerts, znodes and lags, which the text and SVG of `kafka-lab timeline` do not show. */
@@ -113,7 +113,7 @@ interface SceneScope extends Pick<PartitionScope, 'hasTopic' | 'overviewCache'> 
 
 /** Collects the data that the web page draws for one moment. */
 export function sceneOf(view: StoredCluster, scope: SceneScope = {}): Scene {
-  const overview = clusterOverview(view, { maxPartitions, ...scope });
+  const overview = clusterOverview(view, { maxPartitions: maxScenePartitions, ...scope });
   const offsetSums = new Map<string, number>();
   for (const { topic, logs, lostRecords } of overview.partitions) {
     // After a power failure, every log of a partition may be shorter than its lost records.

@@ -14,7 +14,7 @@ export interface Period extends Pick<ScenePartition, 'leader' | 'isr' | 'replica
 
 /** Leaders and ISRs over time. It has only the moments at which a leader, an ISR or a broker's process changed. */
 export interface Timeline {
-  readonly moments: readonly Pick<Frame, 'timeMs' | 'why' | 'scene'>[];
+  readonly moments: readonly Pick<Frame, 'timeMs' | 'why' | 'events' | 'scene'>[];
   /** By partition, such as "orders-0". */
   readonly partitions: ReadonlyMap<string, readonly Period[]>;
 }
@@ -57,7 +57,7 @@ export function timelineOf({ frames, partitions }: FilmPart): Timeline {
 
 const head: readonly Phrase[] = [['Partition'], ['From'], ['Leader'], ['ISR'], ['Why']];
 
-/** The timeline as a table for a terminal, with a row and a reason for each change of a partition. */
+/** The timeline as a table for a pipe, with a row and a reason for each change of a partition. */
 export function timelineLines(
   { moments, partitions }: Timeline,
   { paint, translate, columns }: Canvas,

@@ -52,6 +52,12 @@ export function brokerOverview(view: ClusterView, node: ClusterNode, roles: Part
   };
 }
 
+/** 0 for a healthy broker. A failure that the cluster has not noticed yet is the newest, so it ranks highest. */
+export function urgencyOf({ state, process }: BrokerOverview): number {
+  if (state === 'silent') return 2;
+  return state === 'alive' && process === 'running' ? 0 : 1;
+}
+
 /** The nodes whose process ended itself with an error, and has not been started since. */
 export function exitedNodeIds(view: StoredCluster): ReadonlySet<number> {
   const ids = new Set<number>();

@@ -10,19 +10,19 @@ import { zooKeeperFailureText } from '../../../sim/story/zooKeeperFailure';
 import { usesWindowsShell } from '../../common/command/hints/shownCommands';
 import { keepsOldText } from '../../common/command/oldReleases/oldText';
 import type { Canvas } from '../../common/command/printing/canvas';
-import type { BrokerOverview } from './brokers';
+import { type BrokerOverview, urgencyOf } from './brokers';
 import { catchUpTexts } from './catchingUp';
 import { mistakeTexts, remarkTexts, repairLines } from './compose/adviceText';
 import { emptyingText } from './compose/editedContainers';
 import type { Effect } from './effects';
-import { eventLines } from './events';
+import { eventLines, eventUrgency } from './events';
 import { type GroupOverview, lagPhrase } from './groups';
 import { impossibleTopicText, trapText } from './internalTopics';
 import type { LayoutRisk } from './layoutRisks';
 import type { OffsetProblem } from './offsetProblems';
 import type { ClusterOverview } from './overview';
 import type { PartitionCounts } from './partitions';
-import { partitionTable } from './partitionTable';
+import { compactPartitionTable, partitionTable } from './partitionTable';
 import { reassignmentTexts } from './reassignments';
 import { scheduledTexts } from './scheduled';
 import { staleLeaderTexts } from './staleLeaders';
@@ -37,6 +37,13 @@ interface Advice {
   readonly offsetProblems?: readonly OffsetProblem[];
   readonly effects?: readonly Effect[];
   readonly risks?: readonly LayoutRisk[];
+}
+
+/** How many entries of each list are shown. */
+export type ListSizes = Readonly<Record<'brokers' | 'partitions' | 'groups' | 'events', number>>;
+
+export function fullSizes({ brokers, partitions, groups, events }: ClusterOverview): ListSizes {
+  return { brokers: brokers.length, partitions: partitions.length, groups: groups.length, events: events.length };
 }
 
 const maxOffsetProblems = 3;
@@ -60,7 +67,7 @@ export function* summaryLines(overview: ClusterOverview, canvas: Canvas, advice:
     ...effects.map(({ text }) => paint.bad(translate(text))),
     ...(advice.risks ?? []).slice(0, maxRisks).map(({ text }) => paint.warning(translate(['Risk: {0}', text]))),
   ];
-  for (const text of header) yield* columns === undefined ? [text] : wrapWords(text, columns);
+  yield* header;
   const emptied = keepsOldText(canvas) ? undefined : overview.compose?.emptiedContainers;
   if (emptied) {
     const warning = translate([
@@ -76,10 +83,16 @@ export function* summaryLines(overview: ClusterOverview, canvas: Canvas, advice:
 }
 
 /** Brokers, partitions, groups and the latest events. The last two are left out if they are empty. */
-export function* detailLines(overview: ClusterOverview, canvas: Canvas, advice: Advice): Iterable<string> {
+export function* detailLines(
+  overview: ClusterOverview,
+  canvas: Canvas,
+  advice: Advice,
+  sizes = fullSizes(overview),
+): Iterable<string> {
   const { brokers, groups, events } = overview;
-  const { paint, translate } = canvas;
-  yield* brokerTable(brokers, canvas);
+  const { translate } = canvas;
+  yield* brokerTable(mostUrgent(brokers, sizes.brokers, urgencyOf), canvas);
+  yield* unlistedLine(brokers.length - sizes.brokers, 'broker', canvas);
   const absentIds = brokers
     .filter(({ id, process }) => process === 'killed' && overview.copy?.absentBrokers.includes(id))
     .map(({ id }) => id);
@@ -89,17 +102,40 @@ export function* detailLines(overview: ClusterOverview, canvas: Canvas, advice: 
       absentIds.join(', '),
     ]);
   yield '';
-  yield* partitionLines(overview, canvas, advice);
+  yield* partitionLines({ ...overview, partitions: overview.partitions.slice(0, sizes.partitions) }, canvas, advice);
   if (groups.length > 0) {
     yield '';
-    yield* groupTable(groups, canvas);
+    yield* groupTable(mostUrgent(groups, sizes.groups, groupUrgency), canvas);
+    yield* unlistedLine(groups.length - sizes.groups, 'group', canvas);
   }
   yield* offsetProblemLines(advice.offsetProblems ?? [], canvas);
   if (events.length > 0) {
     yield '';
-    yield paint.heading(translate(['What happened last']));
-    yield* eventLines(events, canvas);
+    yield* latestEventLines(mostUrgent(events.toReversed(), sizes.events, eventUrgency).toReversed(), canvas);
   }
+}
+
+/** The `count` most urgent items, in their order. */
+export function mostUrgent<T>(items: readonly T[], count: number, urgency: (item: T) => number): readonly T[] {
+  const chosen = new Set(items.toSorted((one, other) => urgency(other) - urgency(one)).slice(0, count));
+  return items.filter((item) => chosen.has(item));
+}
+
+function groupUrgency({ coordinator, ahead, lag }: GroupOverview): number {
+  return coordinator === null || ahead ? Number.MAX_SAFE_INTEGER : lag;
+}
+
+function* unlistedLine(count: number, noun: 'broker' | 'group', { paint, translate }: Canvas): Iterable<string> {
+  if (count > 0) yield paint.faint(translate(['Not listed: {0} (use --all)', countPhrase(count, noun)]));
+}
+
+function* latestEventLines(events: ClusterOverview['events'], canvas: Canvas): Iterable<string> {
+  const { paint, translate } = canvas;
+  const title = paint.heading(translate(['What happened last']));
+  if (keepsOldText(canvas)) yield title;
+  else if (events.length === 0) yield `${title}: kafka-lab events`;
+  else yield `${title} ${paint.faint(translate(['(more: kafka-lab events)']))}`;
+  yield* eventLines(events, canvas, /* hasBriefCauses */ true);
 }
 
 /**
@@ -120,10 +156,10 @@ export function headerTexts(
     (topic) => !remarks.some(({ kind, setting }) => kind === 'replication' && setting === topic.setting),
   );
   const traps = keepsOldText({ columns }) ? [] : (overview.internalTopicTraps ?? []);
-  const presentClock: Phrase =
-    clockMode === 'live'
-      ? ['Clock: {0}, live', timeText(nowMs)]
-      : ['Clock: {0}. It stands still until a command moves it (kafka-lab clock advance 10s)', timeText(nowMs)];
+  const manualClock = keepsOldText({ columns })
+    ? 'Clock: {0}. It stands still until a command moves it (kafka-lab clock advance 10s)'
+    : 'Clock: {0}, stands still (kafka-lab clock advance 10s)';
+  const presentClock: Phrase = [clockMode === 'live' ? 'Clock: {0}, live' : manualClock, timeText(nowMs)];
   const clock: Phrase = isPast ? ['Clock: {0}, as it was then', timeText(nowMs)] : presentClock;
   return [
     translate(['{0} ({1}), cluster {2}', paint.heading(`Kafka ${kafkaVersion}`), modeNames[mode], clusterId]),
@@ -312,7 +348,7 @@ function* partitionLines(
   { onlyProblems, server }: Advice,
 ): Iterable<string> {
   const { brokers, partitions, partitionCount } = overview;
-  const { translate } = canvas;
+  const { paint, translate } = canvas;
   if (brokers.length === 0) {
     if (!overview.compose) yield translate(['No brokers yet. Start one with: kafka-server-start FILE']);
     return;
@@ -325,11 +361,11 @@ function* partitionLines(
     yield* usesWindowsShell() ? [`${create} ${replicas}`] : [`${create} \\`, `    ${replicas}`];
     return;
   }
-  if (partitions.length > 0) yield* partitionTable(partitions, brokers, canvas);
+  const table = keepsOldText(canvas) ? partitionTable : compactPartitionTable;
+  if (partitions.length > 0) yield* table(partitions, brokers, canvas);
   const remaining = partitionCount - partitions.length;
   if (remaining === 0) return;
   const count = countPhrase(remaining, 'partition');
-  yield translate(
-    onlyProblems ? ['Not listed: {0} (use --all without --problems)', count] : ['Not listed: {0} (use --all)', count],
-  );
+  const sentence = onlyProblems ? 'Not listed: {0} (use --all without --problems)' : 'Not listed: {0} (use --all)';
+  yield paint.faint(translate([sentence, count]));
 }

@@ -1,11 +1,13 @@
-import { wrapWords } from '../../../base/text/columns';
+import { displayWidth, wrapWords } from '../../../base/text/columns';
 import type { Paint } from '../../../base/text/paint';
 import { english, type Translator } from '../../../base/text/phrase';
 import { timeText } from '../../../base/text/timeText';
 import type { ClusterEvent, EventGroup } from '../../../sim/model/event';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { causePhrase, causeText } from '../../../sim/story/causeText';
+import { keepsOldText } from '../../common/command/oldReleases/oldText';
 import type { Canvas } from '../../common/command/printing/canvas';
+import { CauseHeadings } from './causeHeadings';
 
 /** An event. If `count` is greater than 1, it is the first of `count` similar events with the same cause. */
 export interface EventOverview extends ClusterEvent {
@@ -35,20 +37,32 @@ export function lastEvents(
     .map((group) => eventOverview(group, translate));
 }
 
-/** Events as lines. Consecutive events with the same cause show their time and cause once, below the last event. */
-export function* eventLines(events: Iterable<EventOverview>, { paint, translate, columns }: Canvas): Iterable<string> {
-  const wrap = (text: string, indent: number) => (columns === undefined ? [text] : wrapWords(text, columns - indent));
-  let last: EventOverview | undefined;
-  const lastCauseLines = function* () {
-    if (last) for (const line of wrap(`${timeText(last.timeMs)} ${last.why}`, 4)) yield paint.faint(`    ${line}`);
-  };
+/**
+ * Events as lines. Consecutive events with the same cause show their time and cause once, above them.
+ * @param hasBriefCauses see `CauseHeadings`
+ */
+export function* eventLines(events: Iterable<EventOverview>, canvas: Canvas, hasBriefCauses = false): Iterable<string> {
+  if (keepsOldText(canvas)) return yield* pipedEventLines(events, canvas);
+  const { paint, translate, columns } = canvas;
+  const headings = new CauseHeadings(canvas, hasBriefCauses);
   for (const event of events) {
-    if (event.cause.id !== last?.cause.id) yield* lastCauseLines();
-    for (const [at, line] of wrap(eventText(event, translate), 2).entries())
-      yield (at === 0 ? '' : '  ') + colourOf(event, paint)(line);
+    yield* headings.above(event);
+    const text = eventText(event, translate);
+    const rows = displayWidth(text) <= columns! - 2 ? [text] : wrapWords(text, columns! - 4);
+    for (const [at, row] of rows.entries()) yield (at === 0 ? '  ' : '    ') + colourOf(event, paint)(row);
+  }
+}
+
+/** A pipe gets the cause below its events. */
+function* pipedEventLines(events: Iterable<EventOverview>, { paint, translate }: Canvas): Iterable<string> {
+  const causeLine = ({ timeMs, why }: EventOverview) => paint.faint(`    ${timeText(timeMs)} ${why}`);
+  let last: EventOverview | undefined;
+  for (const event of events) {
+    if (last && event.cause.id !== last.cause.id) yield causeLine(last);
+    yield colourOf(event, paint)(eventText(event, translate));
     last = event;
   }
-  yield* lastCauseLines();
+  if (last) yield causeLine(last);
 }
 
 /** An event on one line, followed by its time and cause. */
@@ -66,6 +80,13 @@ function eventText({ count, subject, what }: EventOverview, translate: Translato
 /** Whether an event is a problem: records may be lost, a write was refused, or a partition has no leader. */
 export function isProblem({ kind }: ClusterEvent): boolean {
   return ['offline', 'unclean-election', 'loss', 'refusal'].includes(kind);
+}
+
+/** Decides which events stay if a screen has no room for all. A controller's requests say least. */
+export function eventUrgency(event: ClusterEvent): number {
+  if (isProblem(event)) return 3;
+  if (event.kind === 'election') return 2;
+  return event.kind === 'controller' ? 0 : 1;
 }
 
 function colourOf(event: EventOverview, paint: Paint): (text: string) => string {

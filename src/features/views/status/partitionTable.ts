@@ -1,14 +1,35 @@
+import { displayWidth } from '../../../base/text/columns';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { tableLines } from '../../../base/text/table';
 import type { Canvas } from '../../common/command/printing/canvas';
 import type { BrokerOverview } from './brokers';
 import type { PartitionOverview } from './partitions';
 
-/** Partitions as a table, with the problems of each. @param brokers all brokers, to mark those that do not answer */
+/** A table that is too wide first gets a short title, and then names only the worst problem of each partition. */
+export function compactPartitionTable(
+  partitions: readonly PartitionOverview[],
+  brokers: readonly BrokerOverview[],
+  canvas: Canvas,
+): Iterable<string> {
+  const fits = (hasShortTitle: boolean) => {
+    for (const line of partitionTable(partitions, brokers, { ...canvas, columns: undefined }, hasShortTitle))
+      if (displayWidth(line) > canvas.columns!) return false;
+    return true;
+  };
+  if (fits(false)) return partitionTable(partitions, brokers, canvas);
+  return partitionTable(partitions, brokers, { ...canvas, isNarrow: !fits(true) }, /* hasShortTitle */ true);
+}
+
+/**
+ * Partitions as a table, with the problems of each.
+ * @param brokers all brokers, to mark those that do not answer
+ * @param hasShortTitle "HW" stands for the high watermark
+ */
 export function partitionTable(
   partitions: readonly PartitionOverview[],
   brokers: readonly BrokerOverview[],
   canvas: Canvas,
+  hasShortTitle = canvas.isNarrow,
 ): Iterable<string> {
   const { paint, translate, columns, isNarrow } = canvas;
   const hasElr = partitions.some(({ elr }) => elr.length > 0);
@@ -23,7 +44,9 @@ export function partitionTable(
     ['Replicas'],
     ['ISR'],
     ...(hasElr ? [['ELR'] as const] : []),
-    ...(hasRecords ? [[isNarrow ? 'End' : 'Log end'] as const, [isNarrow ? 'HW' : 'High watermark'] as const] : []),
+    ...(hasRecords
+      ? [[isNarrow ? 'End' : 'Log end'] as const, [hasShortTitle ? 'HW' : 'High watermark'] as const]
+      : []),
     ['Problem'],
   ];
   const rows = function* () {

@@ -56,6 +56,8 @@ export interface PartitionOverview {
 export interface PartitionScope {
   /** Selects topics by name. The default selects all topics except internal ones. */
   readonly hasTopic?: (name: string) => boolean;
+  /** Selects only the partition with this number in each selected topic. */
+  readonly partition?: number | undefined;
   /** List only partitions with a problem. */
   readonly onlyProblems?: boolean;
   /** The maximum number of listed partitions. Those with the worst problems are kept. The default is no limit. */
@@ -146,6 +148,7 @@ function scanTopic(
     minIsrByLeader.set(texts.leader, minIsr);
     const health = healthOf(topic, texts, minIsr, facts);
     roles.add(health.leader, health.isr, health.replicas);
+    if (scope?.partition !== undefined && scope.partition !== texts.partition) continue;
     counts.add(health);
     const rank = rankOf(health);
     if (!scope || (rank === healthyRank && onlyProblems)) continue;

@@ -1,34 +1,42 @@
 import { wrapWords } from '../../../base/text/columns';
 import { printEnvelope } from '../../../base/text/envelope';
-import type { Phrase } from '../../../base/text/phrase';
+import { english, type Message, type Phrase, type Translator } from '../../../base/text/phrase';
+import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../sim/model/turn';
-import { startedLabIds } from '../../../storage/locations/clusterPaths';
+import { clusterFileIn, startedLabIds } from '../../../storage/locations/clusterPaths';
+import { pathExists } from '../../../storage/store/clusterFile';
+import type { ByActivity } from '../../common/activity/activity';
 import { activityIn } from '../../common/activity/current';
-import { requireTopic, type TopicPattern } from '../../common/command/arguments/topicPattern';
+import {
+  optionalSelection,
+  type Selection,
+  type SelectionOptions,
+  selects,
+} from '../../common/command/arguments/selection';
 import type { CliContext } from '../../common/command/context';
 import { suggestedServer } from '../../common/command/hints/suggestedServer';
 import { keepsOldText } from '../../common/command/oldReleases/oldText';
 import { type Canvas, terminalCanvas } from '../../common/command/printing/canvas';
 import { inEnglish } from '../../common/command/printing/claimData';
 import type { FormatOption } from '../../common/command/printing/output';
-import { scrollsAway } from '../../common/command/printing/scrolling';
-import { detailLines, summaryLines } from './draw';
+import { detailLines, fullSizes, type ListSizes, summaryLines } from './draw';
 import { clusterEffects } from './effects';
 import { notableRisks } from './layoutRisks';
 import { offsetProblems } from './offsetProblems';
-import { clusterOverview } from './overview';
+import { type ClusterOverview, clusterOverview } from './overview';
 import { withTimerPlan } from './scheduled';
+import { shortenedStatus } from './screen';
+import { selectedEvents } from './selectedEvents';
 
-/** The maximum number of listed partitions, except with --all, --topic or --format json. */
+/** The maximum number of listed partitions, except with --all, a topic or --format json. */
 const maxListed = 60;
 
 const recentEventCount = 5;
 const maxLabels = 10;
 
-export interface StatusOptions extends FormatOption {
+export interface StatusOptions extends FormatOption, SelectionOptions {
   readonly all?: boolean;
   readonly problems?: boolean;
-  readonly topic?: TopicPattern;
 }
 
 /** Something that the cluster stores but does not enforce. `status --format json` prints these fields. */
@@ -45,28 +53,32 @@ export interface NotEnforced {
 /** `kafka-lab status` */
 export async function printStatus(
   context: CliContext,
-  { all, problems, topic, format }: StatusOptions,
+  options: StatusOptions,
   findNotEnforced: (view: ClusterView) => Iterable<NotEnforced>,
 ): Promise<void> {
   const canvas = await terminalCanvas(context);
+  const { all, problems, format } = options;
   context.open().read((view) => {
-    if (topic) requireTopic(view, topic);
+    const selection = optionalSelection(view, options);
     // Undefined selects all topics except Kafka's internal ones.
-    const hasTopic = topic?.matches ?? (all ? () => true : undefined);
-    const showAll = all || topic || format === 'json';
-    const overview = clusterOverview(view, {
+    const hasTopic = selection?.matches ?? (all ? () => true : undefined);
+    const showAll = all || selection || format === 'json';
+    // JSON output is never translated.
+    const translate = format === 'json' ? english : canvas.translate;
+    const whole = clusterOverview(view, {
+      partition: selection?.partition?.partition,
       ...(hasTopic && { hasTopic }),
       ...(!showAll && { maxPartitions: maxListed }),
       onlyProblems: problems === true,
       events: recentEventCount,
-      // JSON output is never translated.
-      ...(format !== 'json' && { translate: canvas.translate }),
+      translate,
     });
+    const overview = selection && options.argument ? narrowed(view, whole, selection, translate) : whole;
     const isComplete = format === 'json' || !keepsOldText(canvas);
     const notEnforced = isComplete ? [...findNotEnforced(view)] : [];
-    const offsets = offsetProblems(view).filter((each) => topic?.matches(each.topic) ?? true);
+    const offsets = offsetProblems(view).filter((each) => !selection || selects(selection, each));
     const effects = clusterEffects(view);
-    const risks = isComplete ? notableRisks(view, topic?.matches ?? (() => true)) : [];
+    const risks = isComplete ? notableRisks(view, selection?.matches ?? (() => true)) : [];
     if (format === 'json')
       // An iterator makes printEnvelope print the partitions one by one. There may be a hundred thousand.
       printEnvelope(context.print, 'status', {
@@ -88,20 +100,48 @@ export async function printStatus(
       };
       const events = overview.events.map((each) => (isComplete ? withTimerPlan(view, each, canvas.translate) : each));
       const summary = [...clusterLines(context, canvas), ...summaryLines(overview, canvas, advice)];
-      const details = [...detailLines({ ...overview, events }, canvas, advice)];
-      if (notEnforced.length > 0) details.push('', ...notEnforcedLines(notEnforced, canvas));
-      const [first, last] = scrollsAway(context, summary.length + 1 + details.length)
-        ? [details, summary]
-        : [summary, details];
-      for (const line of [...first, '', ...last]) context.out(line);
+      const details = (sizes?: ListSizes) => [
+        ...detailLines({ ...overview, events }, canvas, advice, sizes),
+        ...(notEnforced.length > 0 ? ['', ...notEnforcedLines(notEnforced, canvas)] : []),
+      ];
+      // The end of the output is always on the screen, so a terminal gets the summary there.
+      const draw = (sizes?: ListSizes) =>
+        keepsOldText(canvas) ? [...summary, '', ...details()] : [...details(sizes), '', ...summary];
+      const isWhole = all || options.topic || keepsOldText(canvas);
+      for (const line of isWhole ? draw() : shortenedStatus(context, fullSizes(overview), draw)) context.out(line);
     }
   });
 }
 
-/** Names the cluster on a terminal, if the folder may have several. */
+/** The argument also selects the groups, the reassignments and the events. --topic leaves them as they are. */
+function narrowed(
+  view: StoredCluster,
+  overview: ClusterOverview,
+  selection: Selection,
+  translate: Translator,
+): ClusterOverview {
+  const { reassignments = [], ...rest } = overview;
+  const ownReassignments = reassignments.filter((each) => selects(selection, each));
+  return {
+    ...rest,
+    ...(ownReassignments.length > 0 && { reassignments: ownReassignments }),
+    groups: overview.groups.filter(({ offsets }) => offsets.some((each) => selects(selection, each))),
+    events: [...selectedEvents(view, { selection, last: recentEventCount }, translate)],
+  };
+}
+
+const waysBack: ByActivity<Message> = {
+  lab: ['Back to your own cluster: kafka-lab lab quit'],
+  debriefing: ['Back to your own cluster: kafka-lab drill quit'],
+};
+
+/** Names the cluster on a terminal, if the folder may have several. If it hides the user's own, the way back follows. */
 function clusterLines({ home, streams }: CliContext, { paint, translate }: Canvas): readonly string[] {
   if (!streams.isTerminal(1) || startedLabIds(home).length === 0) return [];
-  return [paint.faint(translate(['This is {0}.', activityIn(home).clusterName()]))];
+  const activity = activityIn(home);
+  const name = translate(['This is {0}.', activity.clusterName()]);
+  const wayBack = pathExists(clusterFileIn(home)) && waysBack[activity.activityKind];
+  return [wayBack ? paint.warning(`${name} ${translate(wayBack)}`) : paint.faint(name)];
 }
 
 /** Listeners, ACLs and users come first, because they stand for most of the security settings. */

@@ -2,7 +2,7 @@ import { displayWidth, wrapWords } from '../../../base/text/columns';
 import type { Phrase } from '../../../base/text/phrase';
 import { timeText } from '../../../base/text/timeText';
 import type { Canvas } from '../../common/command/printing/canvas';
-import type { BrokerOverview } from '../status/brokers';
+import { urgencyOf } from '../status/brokers';
 import { brokerTable, groupTable, headerTexts } from '../status/draw';
 import { type EventOverview, eventLine, eventLines } from '../status/events';
 import { partitionTable } from '../status/partitionTable';
@@ -121,18 +121,14 @@ function logPart(logLines: Content['logLines'], { paint, translate }: Canvas): P
   };
 }
 
-/** 0 for a healthy broker. A failure that the cluster has not noticed yet is the newest, so it ranks highest. */
-function urgencyOf({ state, process }: BrokerOverview): number {
-  if (state === 'silent') return 2;
-  return state === 'alive' && process === 'running' ? 0 : 1;
-}
-
 /** The latest events, oldest first. */
 function eventPart(events: readonly EventOverview[], canvas: Canvas): Part {
   const { paint, translate, columns = 0 } = canvas;
   const draw = (subset: readonly EventOverview[]) => [
     paint.heading(translate(['What happened last'])),
-    ...(columns >= wideColumns ? subset.map((event) => eventLine(event, canvas)) : eventLines(subset, canvas)),
+    ...(columns >= wideColumns
+      ? subset.map((event) => eventLine(event, canvas))
+      : eventLines(subset, canvas, /* hasBriefCauses */ true)),
   ];
   const shortenTo = (height: number) => {
     for (let from = Math.max(0, events.length - height + 1); from < events.length; from++) {

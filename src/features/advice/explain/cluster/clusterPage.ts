@@ -20,6 +20,8 @@ const maxEvents = 20;
 /** More events would push the answer off the screen. */
 const maxEventsAfterProblems = 5;
 const maxSuggestedPartitions = 3;
+/** The rows for one more event with its cause, and for the lines that end the page. */
+const rowsForLastEvent = 7;
 
 /**
  * Explains what fails now, and then the effects of the last command that changed something.
@@ -79,15 +81,19 @@ function printHistory(printer: ExplainPrinter, last: LastCommand, maxShownEvents
   printer.printHeading(
     events.length > 0 ? ['What happened after it:'] : ['It changed no broker, leader or configuration.'],
   );
-  for (const { first, count } of events.slice(0, maxShownEvents))
+  let shownCount = 0;
+  for (const { first, count } of events.slice(0, maxShownEvents)) {
+    if (shownCount > 0 && printer.rowsLeft < rowsForLastEvent) break;
+    shownCount++;
     printer.printEvent(
       count === 1
         ? first
         : { ...first, subject: printer.translate(['{0} similar events, for example {1}', count, first.subject]) },
       command,
     );
-  if (events.length > maxShownEvents)
-    printer.printText(['... and {0} more: kafka-lab events', events.length - maxShownEvents], indent);
+  }
+  if (events.length > shownCount)
+    printer.printText(['... and {0} more: kafka-lab events', events.length - shownCount], indent);
   // For these kinds of events, the `subject` is the name of a partition.
   const partitions = events
     .filter(({ first }) => ['election', 'unclean-election', 'offline', 'isr', 'reassignment'].includes(first.kind))

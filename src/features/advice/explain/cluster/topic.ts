@@ -150,10 +150,12 @@ function printByPartition(
   printer: ExplainPrinter,
   all: readonly { readonly partition: string; readonly sentences: readonly Phrase[] }[],
 ): void {
-  for (const { partition, sentences } of all.slice(0, maxExplained)) {
+  // A screen has room for one partition in each section.
+  const explainedCount = Number.isFinite(printer.rowsLeft) ? 1 : maxExplained;
+  for (const { partition, sentences } of all.slice(0, explainedCount)) {
     printer.printText(`${partition}:`, indent);
     for (const sentence of sentences) printer.printText(sentence, 2 * indent);
   }
-  const others = all.slice(maxExplained).map(({ partition }) => partition);
+  const others = all.slice(explainedCount).map(({ partition }) => partition);
   if (others.length > 0) printer.printText(['Also: {0}', nameList(others)], indent);
 }

@@ -10,20 +10,25 @@ const warning = /^\[.*?\] WARN (.*)$/;
 /** The parts of a warning that change with each retry. */
 const retryCounters = /correlation id \d+|\d+ attempts left/g;
 
-/** Keeps a tool's output readable on the terminal of a lab, a drill or `kafka-lab shell`. A pipe gets Kafka's text. */
+/**
+ * Keeps a tool's output readable. Every terminal folds repeated warnings. That of a lab, a drill or `kafka-lab shell`
+ * also wraps the lines of --describe. A pipe gets Kafka's text.
+ */
 export class LabOutput {
   private readonly shownWarnings = new Set<string>();
   private foldedCount = 0;
 
-  private constructor(private readonly streams: Streams) {}
+  private constructor(
+    private readonly streams: Streams,
+    private readonly wrapsFields: boolean,
+  ) {}
 
   /** Call it only if standard error is a terminal. */
   static ifForLearner(streams: Streams): LabOutput | undefined {
     const { KAFKA_LAB_NO_HINTS, KAFKA_LAB_PROMPT } = currentCommand().environment;
-    const activity = currentActivity();
+    if (KAFKA_LAB_NO_HINTS) return undefined;
     const isInDrill = streams.hidesHints;
-    if (KAFKA_LAB_NO_HINTS || (activity.clusterId === undefined && !isInDrill && !KAFKA_LAB_PROMPT)) return undefined;
-    return new LabOutput(streams);
+    return new LabOutput(streams, Boolean(KAFKA_LAB_PROMPT || isInDrill || currentActivity().clusterId !== undefined));
   }
 
   /** The text to print for a line of the tool. Undefined for a warning that the terminal shows already. */
@@ -36,7 +41,8 @@ export class LabOutput {
     if (text === undefined) this.endFolding();
     else this.shownWarnings.add(text);
     // A terminal of 80 columns would break a line of kafka-topics --describe within "Isr: 1,2,3".
-    const columns = stream === 1 && /^\t?Topic: /.test(line) ? terminalColumns(this.streams) : undefined;
+    const columns =
+      this.wrapsFields && stream === 1 && /^\t?Topic: /.test(line) ? terminalColumns(this.streams) : undefined;
     return columns === undefined ? line : fittedOutput(line, columns).join('\n');
   }
 

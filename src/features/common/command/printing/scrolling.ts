@@ -1,7 +1,51 @@
+import { displayWidth } from '../../../../base/text/columns';
+import { shellText } from '../../../../base/text/shell';
 import { currentHost } from '../../../../host/host';
 import type { CliContext } from '../context';
+import { ownRows } from './ownText';
+
+/** The typed command and the next prompt take a row each. */
+const promptRows = 2;
+
+const screenRows = ({ streams }: CliContext): number =>
+  (streams.isTerminal(1) && currentHost().terminal.rows) || Number.POSITIVE_INFINITY;
 
 /** Whether the first of so many lines has left the screen when the prompt returns. */
-export function scrollsAway({ streams }: CliContext, lineCount: number): boolean {
-  return streams.isTerminal(1) && lineCount >= (currentHost().terminal.rows || Number.POSITIVE_INFINITY);
+export function scrollsAway(context: CliContext, lineCount: number): boolean {
+  return lineCount >= screenRows(context);
+}
+
+/** The rows that a view may fill. Infinite unless a terminal reports its size. */
+export function freeRows(context: CliContext): number {
+  return context.columns === undefined ? Number.POSITIVE_INFINITY : Math.max(1, screenRows(context) - promptRows);
+}
+
+/** The rows that a terminal needs for these lines, if it breaks them itself. */
+export function heightOf(lines: readonly string[], columns = Number.POSITIVE_INFINITY): number {
+  const rowsOf = (line: string) => Math.ceil(displayWidth(line) / columns) || 1;
+  return lines.flatMap((line) => line.split('\n')).reduce((sum, line) => sum + rowsOf(line), 0);
+}
+
+/** Whether `context.out` can print these lines on one screen. */
+export function fitsScreen(context: CliContext, lines: readonly string[]): boolean {
+  const { columns } = context;
+  const rows = lines.flatMap((line) => ownRows(line, columns));
+  return heightOf(rows, columns) <= freeRows(context);
+}
+
+/** Draws as many of `count` items as fit the screen, but at least one. */
+export function drawnToFit(
+  context: CliContext,
+  count: number,
+  draw: (shownCount: number) => readonly string[],
+): readonly string[] {
+  for (let shownCount = Math.min(count, freeRows(context)); ; shownCount--) {
+    const lines = draw(shownCount);
+    if (shownCount <= 1 || fitsScreen(context, lines)) return lines;
+  }
+}
+
+/** The typed command with further options, which show what the view has left out. */
+export function commandWith({ argv }: CliContext, ...options: readonly string[]): string {
+  return shellText(['kafka-lab', ...argv, ...options]);
 }

@@ -1,0 +1,71 @@
+import { Tail } from '../../../base/tail';
+import { cutLine, displayWidth, padEnd, wrapLine } from '../../../base/text/columns';
+import { escapeControls } from '../../../base/text/visible';
+import type { Canvas } from '../../common/command/printing/canvas';
+import { ackPhrase, holdersPhrase, isProblemEntry, type LedgerEntry, notesOf, statusOf } from './ledgerLines';
+
+const maxValueColumns = 32;
+/** A long list is aligned in parts of this length, so that it need not be in memory. */
+const alignedCount = 1000;
+
+/** The records on a terminal. What neighbours share stands above them: the partition, the epoch and the answer. */
+export function* recordRows(entries: Iterable<LedgerEntry>, canvas: Canvas): Iterable<string> {
+  const { paint, translate, columns = Number.POSITIVE_INFINITY } = canvas;
+  let lastHeading = '';
+  for (const part of inParts(entries)) {
+    const cells = part.map((entry) => [
+      entry.offset === null ? '-' : translate(['offset {0}', entry.offset]),
+      cutLine(escapeControls(entry.value ?? 'null'), maxValueColumns),
+      translate(holdersPhrase(entry)),
+    ]);
+    const widths = cells[0]!.map((_, at) => Math.max(...cells.map((row) => displayWidth(row[at]!))));
+    for (const [index, entry] of part.entries()) {
+      const epoch = entry.leaderEpoch === null ? [] : [translate(['epoch {0}', entry.leaderEpoch])];
+      const heading = [entry.partition, ...epoch, translate(ackPhrase(entry))].join(', ');
+      if (heading !== lastHeading) yield paint.heading(heading);
+      lastHeading = heading;
+      const padded = cells[index]!.map((cell, at) => padEnd(cell, widths[at]!));
+      const row = `  ${[...padded, statusOf(entry, canvas)].join('  ')}`;
+      const notes = [...notesOf(entry, canvas)];
+      const whole = [row, ...notes.map(({ text, colour }) => colour(text))].join('  ');
+      if (displayWidth(whole) <= columns) yield whole;
+      else
+        yield* [
+          row,
+          ...notes.flatMap(({ text, colour }) => wrapLine(`    ${text}`, columns).map((each) => colour(each))),
+        ];
+    }
+  }
+}
+
+function* inParts(entries: Iterable<LedgerEntry>): Iterable<readonly LedgerEntry[]> {
+  let part: LedgerEntry[] = [];
+  for (const entry of entries) {
+    if (part.push(entry) < alignedCount) continue;
+    yield part;
+    part = [];
+  }
+  if (part.length > 0) yield part;
+}
+
+/** Keeps the entries that may get a row on the screen. Lost records come first, then other problems, then the rest. */
+export class NotableEntries {
+  count = 0;
+  private readonly byRank: readonly Tail<readonly [position: number, entry: LedgerEntry]>[];
+
+  constructor(entries: Iterable<LedgerEntry>, maxCount: number) {
+    this.byRank = [new Tail(maxCount), new Tail(maxCount), new Tail(maxCount)];
+    for (const entry of entries) this.byRank[rankOf(entry)]!.add([this.count++, entry]);
+  }
+
+  /** So many entries, in the order of the ledger. */
+  first(count: number): readonly LedgerEntry[] {
+    const chosen = this.byRank.flatMap(({ values }) => values.toReversed()).slice(0, count);
+    return chosen.sort(([one], [other]) => one - other).map(([, entry]) => entry);
+  }
+}
+
+function rankOf(entry: LedgerEntry): number {
+  if (entry.fate === 'lost') return 0;
+  return isProblemEntry(entry) || entry.retry || entry.fate === 'waiting' ? 1 : 2;
+}
