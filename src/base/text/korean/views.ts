@@ -15,5 +15,4 @@ export const viewSentences = {
   'Not listed: {0}. Name one, as in: kafka-lab timeline {1}': '{0} 생략. 하나만 보기: kafka-lab timeline {1}',
   'The causes in full: kafka-lab events': '잘린 원인 전체 보기: kafka-lab events',
   'leader {0}': '리더 {0}',
-  'offset {0}': '오프셋 {0}',
 } as const;

@@ -135,7 +135,7 @@ const waysBack: ByActivity<Message> = {
   debriefing: ['Back to your own cluster: kafka-lab drill quit'],
 };
 
-/** Names the cluster on a terminal, if the folder may have several. If it hides the user's own, the way back follows. */
+/** Names the cluster on a terminal if the folder may have several, and the way back to the user's own. */
 function clusterLines({ home, streams }: CliContext, { paint, translate }: Canvas): readonly string[] {
   if (!streams.isTerminal(1) || startedLabIds(home).length === 0) return [];
   const activity = activityIn(home);

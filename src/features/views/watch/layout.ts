@@ -126,9 +126,7 @@ function eventPart(events: readonly EventOverview[], canvas: Canvas): Part {
   const { paint, translate, columns = 0 } = canvas;
   const draw = (subset: readonly EventOverview[]) => [
     paint.heading(translate(['What happened last'])),
-    ...(columns >= wideColumns
-      ? subset.map((event) => eventLine(event, canvas))
-      : eventLines(subset, canvas, /* hasBriefCauses */ true)),
+    ...(columns >= wideColumns ? subset.map((event) => eventLine(event, canvas)) : eventLines(subset, canvas)),
   ];
   const shortenTo = (height: number) => {
     for (let from = Math.max(0, events.length - height + 1); from < events.length; from++) {

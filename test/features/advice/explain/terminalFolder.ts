@@ -6,6 +6,9 @@ import { runCommand } from '../../../../src/entry/commands';
 import { innerCommandState, runWithState } from '../../../../src/host/process/commandState';
 import { capturingStreams } from '../../../../src/host/terminal/streams';
 
+/** The count of folded warnings is no hint. */
+const foldNote = /repeated warnings left out|반복되는 경고/;
+
 /** A folder for one test, whose commands have a terminal at standard error. Ctrl-C ends their first wait. */
 export function terminalFolder() {
   const folder = mkdtempSync(join(tmpdir(), 'kafka-lab-terminal-'));
@@ -42,7 +45,7 @@ export function terminalFolder() {
       runCommand(name, argv, { ...streams, language, shownColumns, ...terminal }),
     );
     streams.output.flush();
-    const hints = printed[2].split('\n').filter((each) => each.startsWith('kafka-lab: '));
+    const hints = printed[2].split('\n').filter((each) => each.startsWith('kafka-lab: ') && !foldNote.test(each));
     return { exitCode, out: printed[1], err: printed[2], hints };
   };
   const succeed = async (line: string, options = {}) => {

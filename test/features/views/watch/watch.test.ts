@@ -62,7 +62,7 @@ describe('the screen', () => {
     expect(all).toMatch(/^quiet-0 +2 +2,3 +2,3 /m);
     expect(all).toMatch(/^readers +Empty +0 +2$/m);
     expect(all).toMatch(/broker 1: process killed/);
-    expect(all).toContain('by kafka-lab broker kill 1');
+    expect(all).toMatch(/(?:by|\$) kafka-lab broker kill 1/);
   });
 
   test('hides log lines before a failed broker, and shows the newest failure first', async () => {

@@ -1,6 +1,6 @@
 import { partitionText } from '../../../../base/protocol/topicPartition';
 import { printEnvelope } from '../../../../base/text/envelope';
-import { countPhrase, type Phrase } from '../../../../base/text/phrase';
+import { countPhrase, english, type Phrase } from '../../../../base/text/phrase';
 import { hasActiveLeader } from '../../../../sim/log/replication';
 import { type Partition, type Topic, targetReplicas } from '../../../../sim/model/cluster';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
@@ -151,10 +151,12 @@ function printByPartition(
   all: readonly { readonly partition: string; readonly sentences: readonly Phrase[] }[],
 ): void {
   // A screen has room for one partition in each section.
-  const explainedCount = Number.isFinite(printer.rowsLeft) ? 1 : maxExplained;
+  const isOnScreen = Number.isFinite(printer.rowsLeft);
+  const explainedCount = isOnScreen ? 1 : maxExplained;
   for (const { partition, sentences } of all.slice(0, explainedCount)) {
-    printer.printText(`${partition}:`, indent);
-    for (const sentence of sentences) printer.printText(sentence, 2 * indent);
+    const needsLabel = !isOnScreen || !english(sentences[0] ?? '').includes(partition);
+    if (needsLabel) printer.printText(`${partition}:`, indent);
+    for (const sentence of sentences) printer.printText(sentence, needsLabel ? 2 * indent : indent);
   }
   const others = all.slice(explainedCount).map(({ partition }) => partition);
   if (others.length > 0) printer.printText(['Also: {0}', nameList(others)], indent);

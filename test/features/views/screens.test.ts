@@ -1,0 +1,144 @@
+import { stripVTControlCharacters } from 'node:util';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { displayWidth } from '../../../src/base/text/columns';
+import { currentHost } from '../../../src/host/host';
+import { terminalFolder } from '../advice/explain/terminalFolder';
+
+const server = '--bootstrap-server localhost:9094';
+const views = ['status', 'events', 'timeline', 'ledger'];
+
+/** A cluster with the topic orders, on a terminal of 80 × 24. */
+async function clusterWith(partitions, { profile = '4.3-kraft', language = 'en' } = {}) {
+  const folder = terminalFolder();
+  const rows = vi.spyOn(currentHost().terminal, 'rows', 'get').mockReturnValue(24);
+  onTestFinished(() => rows.mockRestore());
+  const piped = async (line) => (await folder.succeed(line, { isTerminal: false })).out;
+  const create = (topic, count) =>
+    piped(`kafka-topics ${server} --create --topic ${topic} --partitions ${count} --replication-factor 3`);
+  await piped(`kafka-lab init --seed 7 --quiet --profile ${profile}`);
+  await create('orders', partitions);
+  const show = async (line) => {
+    const { out } = await folder.succeed(line, { showsOutput: true, shownColumns: 80, language });
+    return stripVTControlCharacters(out).trimEnd();
+  };
+  return { ...folder, piped, create, show };
+}
+
+const heightOf = (text) => text.split('\n').reduce((sum, line) => sum + (Math.ceil(displayWidth(line) / 80) || 1), 0);
+const numbers = (count) => Array.from({ length: count }, (_, at) => `r${at}`).join(' ');
+
+test.each([
+  [3, '4.3-kraft', 'en'],
+  [3, '2.8-zk', 'ko'],
+  [130, '2.8-zk', 'en'],
+])('with %i partitions on %s in %s, each view fits the screen', async (partitions, profile, language) => {
+  const { piped, show } = await clusterWith(partitions, { profile, language });
+  await piped(`kafka-lab produce orders ${numbers(40)}`);
+  await piped('kafka-lab broker stop 1');
+  expect(heightOf(await show('kafka-lab ledger --all'))).toBeGreaterThan(22);
+  for (const view of [...views, ...(partitions === 3 ? ['explain', 'explain orders', 'log 2'] : [])]) {
+    const text = await show(`kafka-lab ${view}`);
+    expect(heightOf(text), text).toBeLessThanOrEqual(22);
+  }
+});
+
+test('a terminal gets the summary of status last, and a cause above its effects. A pipe does not', async () => {
+  const { piped, show } = await clusterWith(1);
+  for (const options of ['', '--all']) expect(await show(`kafka-lab status ${options}`)).toMatch(/no problems$/);
+  expect(await piped('kafka-lab status')).toMatch(/^Kafka 4/);
+  await piped('kafka-lab broker stop 1');
+  await piped('kafka-lab clock advance 2d');
+  await piped('kafka-lab broker start 1');
+  expect(await show('kafka-lab events')).toMatch(/^00:00:00 \$ kafka-lab broker stop 1\n {2}orders-0: ISR shrinks/m);
+  expect(await show('kafka-lab events')).toMatch(/^2026-01-03 00:00:00 \$ kafka-lab broker start 1$/m);
+  expect(await show('kafka-lab timeline')).toMatch(
+    /\$ kafka-lab broker stop 1\n {2}orders-0 .* ISR \d,\d,\d -> \d,\d$/m,
+  );
+  expect(await piped('kafka-lab events')).toMatch(/process stopped\n {4}2026-01-01 .* by kafka-lab broker stop 1\n/);
+});
+
+test('the command that a view offers shows all that it has left out', async () => {
+  const { piped, show } = await clusterWith(3);
+  await piped(`kafka-lab produce orders ${numbers(40)}`);
+  for (const verb of ['stop', 'start', 'stop', 'start', 'stop']) {
+    await piped(`kafka-lab broker ${verb} 1`);
+    await piped('kafka-lab clock advance 10s');
+  }
+  for (const [view, beginning] of [
+    ['events', 'cluster: created'],
+    ['timeline orders', '--create'],
+    ['ledger', ' r0 '],
+    ['log 2', (await piped('kafka-lab log 2')).split('\n')[0]],
+  ]) {
+    const short = await show(`kafka-lab ${view}`);
+    expect(short).not.toContain(beginning);
+    const whole = await show(/See all: (.*)/.exec(short)![1]);
+    expect(whole).toContain(beginning);
+    expect(whole).not.toContain('See all');
+  }
+  expect((await piped('kafka-lab log 2')).trimEnd().split('\n').at(-1)).toBe(
+    (await show('kafka-lab log 2')).split('\n').at(-1),
+  );
+});
+
+test('a lost record stays on the screen among many newer ones', async () => {
+  const { piped, show } = await clusterWith(1);
+  await piped(`kafka-topics ${server} --create --topic a --replica-assignment 1:2`);
+  for (const words of ['broker stop 2', 'produce a paid', 'broker stop 1', 'broker start 2', 'clock advance 10s'])
+    await piped(`kafka-lab ${words}`);
+  await piped(`kafka-leader-election ${server} --election-type unclean --topic a --partition 0`);
+  await piped(`kafka-lab produce orders ${numbers(40)}`);
+  expect(await show('kafka-lab ledger')).toMatch(/paid .* lost\s+cause: unclean election of broker 2/);
+  expect(await show('kafka-lab status')).toContain('a-0: unclean election');
+});
+
+describe('the argument of a view', () => {
+  test('selects a topic or one of many partitions', async () => {
+    const { piped, show, create, data } = await clusterWith(130);
+    await create('other', 1);
+    await piped(`kafka-lab produce orders ${numbers(3)}`);
+    await piped('kafka-lab broker stop 1');
+    for (const view of views) {
+      for (const run of [piped, show]) {
+        expect(await run(`kafka-lab ${view} other`)).not.toContain('orders');
+        const names = (await run(`kafka-lab ${view} orders-129`)).match(/\b(?:orders|other)-\d+/g);
+        expect([...new Set(names)], view).toEqual(['orders-129']);
+      }
+    }
+    const [{ partition }] = (await data('kafka-lab ledger orders')).records;
+    expect(await piped(`kafka-lab ledger ${partition} --summary`)).toContain(`${partition}: 3 records written`);
+    expect(await show('kafka-lab timeline')).toMatch(/Not listed: \d+ partitions/);
+  });
+
+  test('prefers a topic to a partition of the same name, and names what is missing', async () => {
+    const { create, data, run } = await clusterWith(2);
+    await create('orders-0', 1);
+    const listed = async (name) => (await data(`kafka-lab status ${name}`)).partitions.map(({ topic }) => topic);
+    expect(await listed('orders-0')).toEqual(['orders-0']);
+    expect(await listed('orders-1')).toEqual(['orders']);
+    const errorOf = async (words) => (await run(`kafka-lab ${words}`, { isTerminal: false })).err;
+    expect(await errorOf('status orders-2')).toContain('There is no partition orders-2');
+    expect(await errorOf('ledger orders-2')).toContain('There is no topic orders-2');
+    expect(await errorOf('status --topic orders-1')).toContain('There is no topic orders-1');
+    expect(await errorOf('events orders --topic orders')).toContain('but not both');
+  });
+});
+
+test('every terminal folds repeated warnings, unless hints are off', async () => {
+  const { piped, run } = await clusterWith(1);
+  await piped('kafka-lab broker stop 1');
+  const warningCount = async (options) =>
+    (await run('kafka-topics --bootstrap-server localhost:9092 --describe', options)).err.match(/ WARN /g)!.length;
+  expect(await warningCount({})).toBe(1);
+  expect(await warningCount({ isTerminal: false })).toBeGreaterThan(50);
+  expect(await warningCount({ variables: { KAFKA_LAB_NO_HINTS: '1' } })).toBeGreaterThan(50);
+});
+
+test("status names the way back while a lab hides the user's cluster", async () => {
+  const { piped, show } = await clusterWith(1);
+  await piped('kafka-lab lab start 1');
+  expect(await show('kafka-lab status')).toContain('lab 1. Back to your own cluster: kafka-lab lab quit');
+  expect(await piped('kafka-lab status')).not.toContain('lab quit');
+  await piped('kafka-lab lab quit');
+  expect(await show('kafka-lab status')).not.toContain('Back to');
+});
