@@ -40,6 +40,9 @@ test.each([
     const text = await show(`kafka-lab ${view}`);
     expect(heightOf(text), text).toBeLessThanOrEqual(22);
   }
+  await piped('kafka-lab broker kill 2');
+  const afterKill = await show('kafka-lab status');
+  expect(heightOf(afterKill), afterKill).toBeLessThanOrEqual(22);
 });
 
 test('a terminal gets the summary of status last, and a cause above its effects. A pipe does not', async () => {

@@ -14,5 +14,7 @@ export const viewSentences = {
   'Not listed: {0}. See all: {1}': '{0} 생략. 모두 보기: {1}',
   'Not listed: {0}. Name one, as in: kafka-lab timeline {1}': '{0} 생략. 하나만 보기: kafka-lab timeline {1}',
   'The causes in full: kafka-lab events': '잘린 원인 전체 보기: kafka-lab events',
+  'In {0} with other leaders, writes with acks=all wait for it.':
+    '다른 브로커가 리더인 {0}에서도 acks=all 쓰기가 이 브로커를 기다립니다.',
   'leader {0}': '리더 {0}',
 } as const;

@@ -170,7 +170,7 @@ export function headerTexts(
       ? translate(['{0} (assumed)', controllerText(overview, { paint, translate })])
       : controllerText(overview, { paint, translate }),
     ...countTexts(overview, { paint, translate }, hasEffects),
-    ...waitingTexts(overview).map((text) => paint.bad(translate(text))),
+    ...waitingTexts(overview, !keepsOldText({ columns })).map((text) => paint.bad(translate(text))),
     ...(compose ? mistakeTexts(compose) : []).map((text) => paint.bad(translate(text))),
     ...impossibleTopics.map((topic) => paint.bad(translate(impossibleTopicText(topic)))),
     ...traps.map((trap) => paint.bad(translate(trapText(trap)))),
@@ -281,21 +281,27 @@ export function brokerTable(brokers: readonly BrokerOverview[], canvas: Canvas):
     ['Leads'],
     ['Replicas'],
   ];
-  const rows = brokers.map((broker) => [
-    String(broker.id),
-    ...(isNarrow ? [] : [broker.address]),
-    ...(hasRacks ? [broker.rack ?? '-'] : []),
-    broker.process === 'running'
-      ? translate([broker.process])
-      : paint.warning(translate([broker.hasExited ? 'exited' : broker.process])),
-    stateText(broker, canvas),
-    String(broker.leaders),
-    String(broker.replicas),
-  ]);
-  return tableLines(paint, head.map(translate), () => rows, columns);
+  const rowsWith = (hasShortState: boolean) =>
+    brokers.map((broker) => [
+      String(broker.id),
+      ...(isNarrow ? [] : [broker.address]),
+      ...(hasRacks ? [broker.rack ?? '-'] : []),
+      broker.process === 'running'
+        ? translate([broker.process])
+        : paint.warning(translate([broker.hasExited ? 'exited' : broker.process])),
+      stateText(broker, canvas, hasShortState),
+      String(broker.leaders),
+      String(broker.replicas),
+    ]);
+  const table = (hasShortState: boolean) => [
+    ...tableLines(paint, head.map(translate), () => rowsWith(hasShortState), columns),
+  ];
+  const lines = table(isNarrow === true);
+  const hasWrapped = lines.length > brokers.length + 1;
+  return hasWrapped ? table(true) : lines;
 }
 
-function stateText({ state, sessionLeftMs }: BrokerOverview, { paint, translate, isNarrow }: Canvas): string {
+function stateText({ state, sessionLeftMs }: BrokerOverview, { paint, translate }: Canvas, isShort: boolean): string {
   switch (state) {
     case 'alive':
       return paint.good(translate(['alive']));
@@ -303,7 +309,7 @@ function stateText({ state, sessionLeftMs }: BrokerOverview, { paint, translate,
       // The broker sends no heartbeats. Null means that its session cannot expire now.
       if (sessionLeftMs === null) return paint.warning(translate(['silent, session held']));
       const remaining = secondsPhrase(sessionLeftMs);
-      return paint.warning(translate([isNarrow ? 'alive, {0} left' : 'alive, session expires in {0}', remaining]));
+      return paint.warning(translate([isShort ? 'alive, {0} left' : 'alive, session expires in {0}', remaining]));
     }
     case 'joining':
       return paint.warning(translate(['joining']));

@@ -12,6 +12,7 @@ const cuts: readonly (readonly [list: keyof ListSizes, minSize: number])[] = [
   ['partitions', 3],
   ['events', 0],
   ['brokers', 3],
+  ['partitions', 1],
 ];
 
 /** Shortens the lists until the whole status fits the screen, or until each has its smallest size. */

@@ -67,8 +67,8 @@ test.runIf(hasScript)("in the user's shell, the pager says that such a command h
   expect(shown).toMatch(/--replica-assignment 1:2:3.*has not run: ls -l/s);
 });
 
-test.runIf(hasScript)('status ends with its summary if it is taller than the screen', async () => {
+test.runIf(hasScript)('status ends with its summary on a screen of any height', async () => {
   sandbox.run('kafka-lab lab start 22');
   expect(await sandbox.onTerminal(`${smallScreen}; kafka-lab status`, [])).toMatch(/Leads.*no problems/s);
-  expect(await sandbox.onTerminal('stty rows 70 cols 80; kafka-lab status', [])).toMatch(/no problems.*Leads/s);
+  expect(await sandbox.onTerminal('stty rows 70 cols 80; kafka-lab status', [])).toMatch(/Leads.*no problems/s);
 });
