@@ -14,7 +14,7 @@ export interface Outcome {
 }
 
 const hintPattern = /^kafka-lab: .*(?:\n +\S.*)*/gm;
-const notice = /That does not happen here|The speed figures|cluster's (?:clock|time)/;
+const notice = /That does not happen here|repeated warnings left out|The speed figures|cluster's (?:clock|time)/;
 const aboutCluster = /: kafka-lab [a-z]|min\.insync\.replicas(?:=\d+)? is|No election was needed|--from-beginning$/;
 const errorLine = /\] ERROR |^Error|error: |Exception|does not exist/;
 /** The usual end of a consumer with --timeout-ms. */
