@@ -83,9 +83,9 @@ function unknownCommand(
   const { argv } = context;
   const unknown: Phrase = ["unknown command '{0}'", word];
   const parent = program.commands.find((command) => command.name() === argv[0]);
-  const answer = parent || !showsHints(context.streams) ? undefined : answerToWord(context);
-  if (answer) return { problem: unknown, hint: answer };
   const rest = argv.slice(argv.indexOf(word, parent ? 1 : 0) + 1);
+  const answer = parent || !showsHints(context.streams) ? undefined : answerToWord([word, ...rest], context);
+  if (answer) return { problem: unknown, hint: answer };
   const isOnTerminal = context.streams.isTerminal(2);
   const lines = isOnTerminal
     ? guessCommands({ parent: parent ?? program, word, rest }, context)

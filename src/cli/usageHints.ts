@@ -36,8 +36,7 @@ const answers: readonly (readonly [words: string, answer: (context: CliContext) 
 ];
 
 /** The answer to a first word that names no command, such as "where" or "list clusters". */
-export function answerToWord(context: CliContext): Phrase | undefined {
-  const [first = '', second = ''] = context.argv;
+export function answerToWord([first = '', second = '']: Words, context: CliContext): Phrase | undefined {
   const wantsAnother = /^(?:create|new|add) cluster$|^cluster (?:create|new|add)$/.test(`${first} ${second}`);
   if (wantsAnother && hasCluster(context)) return manyClusters;
   const asksForClusters = second === 'clusters' || (first === 'cluster' && /^(?:list|ls|use|switch)$/.test(second));
@@ -72,7 +71,7 @@ export function meantLines(command: Command, typed: Words, context: CliContext):
     .map(suggestedCommand);
   const topic = topicOfLog(command, typed);
   return topic
-    ? [toolLine('kafka-console-consumer', ['--topic', topic, '--from-beginning'], context), ...lines]
+    ? [...lines, toolLine('kafka-console-consumer', ['--topic', topic, '--from-beginning'], context)]
     : lines;
 }
 
