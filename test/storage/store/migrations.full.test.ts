@@ -53,6 +53,8 @@ const oldFiles = [
   [16, 'version16-1.10.0.zookeeper'],
   [17, 'version17.kraft'],
   [17, 'version17.zookeeper'],
+  [18, 'version18.kraft'],
+  [18, 'version18.zookeeper'],
 ] as const;
 
 /** Replaces the wording of earlier releases by today's. All values must still be the same. */
