@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import type { TopicPattern } from '../features/common/command/arguments/topicPattern';
 import type { CliContext } from '../features/common/command/context';
 import { type LedgerOptions, printLedger } from '../features/views/ledger/ledger';
-import { formatOption, topicPattern } from './arguments';
+import { formatOption, selectionArgument } from './arguments';
 import { example } from './help';
 
 /** `kafka-lab ledger`: lists each record with its acknowledgement, the brokers that store it, and its status. */
@@ -10,11 +10,7 @@ export function addLedgerCommand(program: Command, context: CliContext): void {
   program
     .command('ledger')
     .purpose('reads', { on: 'topic' })
-    .argument(
-      '[topic-or-partition]',
-      'a topic, a list with commas, or a regular expression; default: all but the internal ones',
-      topicPattern,
-    )
+    .addArgument(selectionArgument())
     .description('list every record: whether it was acknowledged, which brokers have it, and why it was lost')
     .option('--all', 'on a terminal, also print what does not fit the screen')
     .option('--problems', 'only records that were lost or refused')

@@ -1,11 +1,12 @@
 import type { Command } from 'commander';
-import type { TopicPartition } from '../base/protocol/topicPartition';
+import type { TopicPattern } from '../features/common/command/arguments/topicPattern';
 import type { CliContext } from '../features/common/command/context';
 import type { FormatOption } from '../features/common/command/printing/output';
-import { chooseCatchUpTime, chooseLoad, setReplicationMode, showReplication } from '../features/views/replication';
+import { chooseCatchUpTime, chooseLoad, setReplicationMode } from '../features/operations/replication';
+import { showReplication } from '../features/views/replication/show';
 import { maxCatchUpTimeMs } from '../sim/model/catchUp';
 import { parseDuration } from '../sim/model/time';
-import { formatOption, invalidValue, partitionName } from './arguments';
+import { formatOption, invalidValue, selectionArgument } from './arguments';
 import { example } from './help';
 
 /** `kafka-lab replication`: draws the replicas' logs, and sets how followers fetch. */
@@ -17,11 +18,11 @@ export function addReplicationCommand(program: Command, context: CliContext): vo
   replication
     .command('show')
     .purpose('reads', { on: 'partition' })
-    .argument('<topic-partition>', 'such as orders-0', partitionName)
+    .addArgument(selectionArgument('<topic-or-partition>'))
     .description('draw the log of each replica with its end offset (LEO) and high watermark (HW)')
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab replication show orders-0'))
-    .action((name: TopicPartition, options: FormatOption) => showReplication(context, name, options));
+    .action((argument: TopicPattern, options: FormatOption) => showReplication(context, argument, options));
   for (const [mode, description] of [
     ['stepwise', 'let followers fetch one by one: at each kafka-lab clock step, or after replica.fetch.wait.max.ms'],
     ['settled', 'let followers fetch immediately, as in a new cluster'],

@@ -31,7 +31,7 @@ test.each([
   ['init --brokers', 2, "'--brokers' 옵션에는 값이 필요합니다"],
   ['init --profile 2.8-zk --combined', 2, "'--combined' 옵션은 2.8-zk에서 쓸 수 없습니다"],
   ['status --format xml', 2, '사용할 수 있는 값: text, json'],
-  ['status now', 2, "'status' 명령의 인자가 너무 많습니다"],
+  ['status orders now', 2, "'status' 명령의 인자가 너무 많습니다"],
   ['log 1 -f --dir logs', 2, "'--dir' 옵션과 '--follow' 옵션은 함께 쓸 수 없습니다"],
   ['clock advance 20', 2, '오류: 단위가 없습니다. 20s, 20m, 20h처럼 입력하세요.'],
   ['fault cut 1 1', 1, '노드 1에는 자기 자신과의 연결이 없습니다'],

@@ -11,11 +11,12 @@ afterEach(() => {
 test.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('the tour runs to its end in %s', (profile) => {
   const answer = sandbox.run(`kafka-lab tour --profile ${profile}`, { TMPDIR: sandbox.folder });
   expect(answer.stderr).toBe('');
-  const text = answer.stdout.replace(/\s+/g, ' ');
+  // The high watermark differs between the releases.
+  const text = answer.stdout.replace(/ \|( is the high watermark.*)?/g, '').replace(/\s+/g, ' ');
   const [early, all] = ['[paid] [shipped]', '[paid] [shipped] [late]'];
-  expect(text).toContain(`broker 1 (the leader) ${all} broker 2 (down) ${early} broker 3 (down) ${early} The record`);
-  expect(text).toContain(`broker 1 (down) ${all} broker 2 (not in sync) ${early} broker 3`);
-  expect(text).toContain(`broker 1 (follower) ${early} broker 2 (the leader) ${early} broker 3 (follower) ${early} A`);
+  expect(text).toContain(`broker 1 leader ${all} broker 2 killed ${early} broker 3 killed ${early} The record`);
+  expect(text).toContain(`killed ${all} broker 2 out of sync ${early} broker 3`);
+  expect(text).toContain(`broker 1 in sync ${early} broker 2 leader ${early} broker 3 in sync ${early} A`);
   expect(text.match(/(?<=Leader: )\w+/g)).toEqual(['1', '2', '1', '1', 'none', '2']);
   expect(text).not.toMatch(/elr|epoch/i);
   expect(text).toMatch(/produce orders careful --acks all \S+NotEnoughReplicasException/);
@@ -40,7 +41,7 @@ test('the tour ends without that line if the tools are on the PATH', () => {
 
 test('with a Korean locale, the output of kafka-lab inside the tour is Korean too', () => {
   const { stdout } = sandbox.shell('kafka-lab tour', { TMPDIR: sandbox.folder, LC_ALL: 'ko_KR.UTF-8' });
-  expect(stdout).toMatch(/브로커 2 \(리더\) +\[paid\]/);
+  expect(stdout).toMatch(/브로커 2 +리더 +\[paid\]/);
   expect(stdout.match(/^\d+\. .*[가-힣]/gm)).toHaveLength(12);
   expect(stdout).not.toMatch(/acknowledged|Wrote|Made a cluster/);
 });

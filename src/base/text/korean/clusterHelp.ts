@@ -187,8 +187,6 @@ export const clusterHelpSentences = {
   'let followers fetch immediately, as in a new cluster': '새 클러스터에서처럼 팔로워가 바로 복제하게 합니다',
   'list every record: whether it was acknowledged, which brokers have it, and why it was lost':
     '레코드마다 성공 응답 여부, 저장한 브로커, 유실 원인을 보여 줍니다',
-  'a topic, a list with commas, or a regular expression; default: all but the internal ones':
-    '토픽 이름, 쉼표로 구분한 목록 또는 정규식. 생략하면 내부 토픽을 뺀 전부',
   'only records that were lost or refused': '유실되거나 거부된 레코드만 보여 줍니다',
   'only the numbers of acknowledged, lost and refused records': '성공 응답, 유실, 거부된 레코드의 개수만 보여 줍니다',
   'list what happened and why, newest last': '무슨 일이 왜 일어났는지 시간순으로 보여 줍니다',

@@ -1,10 +1,5 @@
 /** The sentences of `kafka-lab tour` around its steps. */
 export const tourSentences = {
-  'broker {0} ({1})': '브로커 {0} ({1})',
-  down: '꺼짐',
-  'the leader': '리더',
-  follower: '팔로워',
-  'not in sync': 'ISR 밖',
   '(Step {0} of {1}. Press any key to go on, q to quit)': '({1}단계 중 {0}단계. 아무 키나 누르면 계속, q는 종료)',
   'Your guess:': '내 예상:',
   'Just show me': '그냥 보기',

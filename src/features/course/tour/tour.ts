@@ -13,10 +13,10 @@ import { ShownCommands } from '../../common/command/hints/shownCommands';
 import { localized, userLanguage } from '../../common/command/language';
 import { keepsOldText } from '../../common/command/oldReleases/oldText';
 import { terminalCanvas } from '../../common/command/printing/canvas';
+import { partitionDrawing } from '../../common/command/printing/partitionDrawing';
 import { pathCommand } from '../../common/commandsOnPath/env';
 import { areOwnCommandsOnPath } from '../../common/commandsOnPath/realTools';
 import { askForGuess, type Guess } from './guess';
-import { logDrawing } from './logDrawing';
 
 const maxColumns = 100;
 const minColumns = 30;
@@ -78,10 +78,10 @@ export async function runTour(
         printParagraph(
           context.withCluster(clusterFileIn(folder), (session) =>
             session.read((view) => {
-              const topic = view.topic('orders')!;
+              const partition = view.partition(view.topic('orders')!, 0)!;
               // An earlier step would give away the answer to the last guess.
-              const showsLoss = step === steps.at(-1) && !keepsOldText(context);
-              return logDrawing(view, { topic, partition: view.partition(topic, 0)!, showsLoss }, { paint, translate });
+              const lostRecords = step === steps.at(-1) && !keepsOldText(context) ? 'listed' : 'plain';
+              return partitionDrawing(view, partition, { lostRecords }, { paint, translate });
             }),
           ),
         );

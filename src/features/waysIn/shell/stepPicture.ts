@@ -2,12 +2,12 @@ import type { Partition, Topic } from '../../../sim/model/cluster';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { stepRunsIn } from '../../../storage/files/stepRuns';
 import type { Canvas } from '../../common/command/printing/canvas';
+import { partitionDrawing } from '../../common/command/printing/partitionDrawing';
 import type { LabAttempt } from '../../course/labs/attempt/labAttempt';
 import { questionsOf, type Step } from '../../course/labs/format/lab';
 import { commandsIn, solutionOf } from '../../course/labs/running/solutions';
 import { shapeOfCommand } from '../../course/labs/verdict/callShape';
 import { matchRuns } from '../../course/labs/verdict/matchRuns';
-import { logDrawing } from '../../course/tour/logDrawing';
 
 /** Half of a terminal stays for the command's output and its verdict. */
 const maxRows = 12;
@@ -52,7 +52,10 @@ export class StepPicture {
       const drawn = withSubjectFirst(changed, watched, attempt);
       const lines: string[] = [];
       for (const [index, each] of drawn.entries()) {
-        const drawing = [headingOf(each, canvas), ...logDrawing(view, { ...each, showsLoss: true }, canvas)];
+        const drawing = [
+          headingOf(each, canvas),
+          ...partitionDrawing(view, each.partition, { lostRecords: 'listed' }, canvas),
+        ];
         if (index > 0 && (isBelowError || hasDescribed || lines.length + drawing.length > maxRows))
           return [...lines, canvas.translate(['Other partitions that have changed: {0}', drawn.length - index])];
         lines.push(...drawing);

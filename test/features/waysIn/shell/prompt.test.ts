@@ -51,16 +51,20 @@ describe('short words', () => {
 describe('the drawing', () => {
   test('follows only a change of the partition, waits for --describe, and comes before the verdict', async () => {
     const shell = await shellIn(6, 1, 'kafka-lab lab answer 1');
-    expect(await shell.type('kafka-lab fault slow-follower 3')).not.toContain('(the leader)');
-    const rows = ['broker 1 (the leader)  [one] [two]', 'broker 2 (follower)    [one] [two]', 'broker 3 (follower)'];
-    expect(await shell.type('kafka-lab produce orders one two --acks 1')).not.toContain('(the leader)');
+    expect(await shell.type('kafka-lab fault slow-follower 3')).not.toContain('broker 1  leader');
+    const rows = [
+      'broker 1  leader         | [one] [two]',
+      'broker 2  in sync        | [one] [two]',
+      'broker 3  in sync, slow  |',
+    ];
+    expect(await shell.type('kafka-lab produce orders one two --acks 1')).not.toContain('broker 1  leader');
     expect(trimmed(await shell.type(describeOrders))).toContain(
       `orders-0: leader 1, ISR 1,2,3\n${rows.map((row) => `    ${row}\n`).join('')}`,
     );
     expect(await shell.type(describeOrders)).not.toContain('orders-0: leader');
     await shell.typeAll('next', 'kafka-lab lab skip', 'kafka-lab lab skip');
     await shell.typeAll('kafka-lab fault slow-follower 2', 'kafka-lab produce orders three --acks 1');
-    expect(await shell.type('kafka-lab clock advance 1m')).toMatch(/ISR 1,3\n.*2 \(not in sync\).*Step 4 is done/s);
+    expect(await shell.type('kafka-lab clock advance 1m')).toMatch(/ISR 1,3\n.*2 {2}out of sync.*Step 4 is done/s);
   });
 
   test('shows the partition that the step is about', async () => {
@@ -77,8 +81,8 @@ describe('the drawing', () => {
       'kafka-lab broker start 2',
     );
     const election = 'kafka-leader-election --bootstrap-server localhost:9093 --election-type unclean';
-    expect(await shell.type(`${election} --topic orders --partition 0`)).toMatch(/\(down\) +\[paid\] ~~\[late\]~~\n/);
-    expect(await shell.type('kafka-lab broker start 1')).toMatch(/1 \(follower\) +\[paid\]\n.*lost +~~\[late\]~~\n/s);
+    expect(await shell.type(`${election} --topic orders --partition 0`)).toMatch(/stopped +\[paid\] ~~\[late\]~~\n/);
+    expect(await shell.type('kafka-lab broker start 1')).toMatch(/1 +in sync +\[paid\]\n.*lost +~~\[late\]~~\n/s);
     expect(await shell.type('kafka-lab produce orders $(seq 40) --acks 1')).toMatch(/lost +\(1 record in all\)\n/);
   });
 
