@@ -151,6 +151,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/otherClusters/compose': forCommands,
   'features/otherClusters/copies': [...forCommands, 'features/common/wire/brokerConnection'],
 
+  'features/views/changes': forCommands,
   'features/views/events': [...forCommands, 'features/views/status'],
   'features/views/ledger': [...forCommands, 'features/views/status'],
   'features/views/logs': forCommands,
@@ -180,11 +181,17 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/views/watch': [...forCommands, 'features/views/status'],
 
   'features/operations/clock': [...forCommands, 'features/views/status'],
-  'features/operations/docker': [...forCommands, 'features/otherClusters/compose', 'features/views/logs'],
+  'features/operations/docker': [
+    ...forCommands,
+    'features/otherClusters/compose',
+    'features/views/changes',
+    'features/views/logs',
+  ],
   'features/operations/faults': forCommands,
   'features/operations/migration': forCommands,
   'features/operations/nodes': [...forCommands, 'features/views/status'],
   'features/operations/produce': [...forCommands, 'kafka/clients'],
+  'features/operations/replication': forCommands,
   'features/operations/servers': [...forCommands, 'features/views/logs', 'kafka/tools/servers/servers'],
   'features/operations/setup': [
     ...forCommands,
@@ -291,7 +298,6 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'features/course/labs',
     'features/common/commandsOnPath',
     'features/course/practice',
-    'features/course/tour/logDrawing',
     'features/course/learn/workElsewhere',
   ],
 

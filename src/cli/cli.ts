@@ -13,6 +13,7 @@ import { refuseIfClosedByExam } from '../features/course/exams/closedCommands';
 import { printWaitingWork } from '../features/course/exams/waitingWork';
 import { hintAtCourseElsewhere } from '../features/course/learn/workElsewhere';
 import { refusedIdsHint, type TypedCommand } from '../features/operations/nodes/refusedIds';
+import type { Reporter } from '../features/views/changes/reporter';
 import type { OwnHelp } from '../features/waysIn/completion/commandLine';
 import { fileSystem } from '../host/host';
 import { ShellEndedError } from '../host/interfaces/shell';
@@ -31,6 +32,7 @@ import { addEventsCommand } from './events';
 import { addExamCommand } from './exam';
 import { addExplainCommand } from './explain';
 import { addFaultCommand } from './fault';
+import { namesOf } from './fittedCall';
 import { frontDoorLines, mainToolLines } from './frontDoor';
 import { commandSection, startHeading, translatedHelp } from './help';
 import { addInitCommand } from './init';
@@ -47,6 +49,7 @@ import { addProduceCommand } from './produce';
 import { OwnCommand } from './purpose';
 import { addRehearseCommand } from './rehearse';
 import { addReplicationCommand } from './replication';
+import { reporterFor } from './reporting';
 import { addResetCommand } from './reset';
 import { addServeCommand } from './serve';
 import { addOpenCommand, addShareCommand } from './share';
@@ -231,11 +234,6 @@ export function helpOfAllCommands(context: CliContext): OwnHelp {
   return (names) => cliHelp(addCommands(emptyProgram(), context, names[0]), names, context);
 }
 
-/** The names of a command and of its parents, without `kafka-lab`. */
-function namesOf(command: Command): readonly string[] {
-  return command.parent ? [...namesOf(command.parent), command.name()] : [];
-}
-
 const usageExitCode = 2;
 const defaultHelpWidth = 80;
 
@@ -259,6 +257,7 @@ export async function cli(context: CliContext): Promise<number> {
   const activity = currentActivity();
   const argv = activity.redirect?.(context.argv) ?? context.argv;
   let typed: TypedCommand | undefined;
+  let report: Reporter | undefined;
   const program = emptyProgram()
     .description("Learn how Kafka keeps data safe, on a simulated cluster with Kafka's own commands.")
     .exitOverride()
@@ -280,7 +279,10 @@ export async function cli(context: CliContext): Promise<number> {
       typed = { names: namesOf(command), list: command.registeredArguments[0]?.variadic ? command.args : [] };
       const refusal = activity.refusalOf?.(namesOf(command));
       if (refusal) throw new CliRefusal(refusal);
-      if (showsHints(context.streams)) hintAtCourseElsewhere(context, namesOf(command));
+      if (showsHints(context.streams)) {
+        hintAtCourseElsewhere(context, namesOf(command));
+        report = reporterFor(context, typed.names[0] ?? '', command);
+      }
       return refuseIfClosedByExam(namesOf(command));
     });
   addMainHelp(program, context);
@@ -295,8 +297,11 @@ export async function cli(context: CliContext): Promise<number> {
   try {
     if (first === '--version') context.out(versionText(context));
     else await program.parseAsync(first === 'help' ? [...rest, '--help'] : [...argv], { from: 'user' });
+    await report?.(/* hasSucceeded */ true);
     return 0;
   } catch (error) {
+    // A command that fails may have changed something before, and its message stays the last line.
+    await report?.(/* hasSucceeded */ false);
     if (error instanceof CheckFailed) return 1;
     if (error instanceof CliExit) return error.exitCode;
     if (error instanceof CliRefusal || error instanceof RefusedOperation) {

@@ -3,7 +3,7 @@ import type { CliContext } from '../features/common/command/context';
 import type { FormatOption } from '../features/common/command/printing/output';
 import { advanceClock, chooseClockMode, showClock } from '../features/operations/clock/clock';
 import { type SettleOptions, settleCluster } from '../features/operations/clock/settle';
-import { fetchOnce } from '../features/views/replication';
+import { fetchOnce } from '../features/operations/replication';
 import { maxDurationMs, parseDuration } from '../sim/model/time';
 import { formatOption, invalidValue } from './arguments';
 import { example } from './help';

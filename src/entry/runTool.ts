@@ -46,7 +46,7 @@ export async function runTool(
   const first = open();
   const session = lacksServer(first, argv) && (await waitForStartingServers(name, streams)) ? open() : first;
   watcher?.noteCluster(session);
-  const labOutput = isTerminal(2) && !isReplayed() ? LabOutput.ifForLearner(streams) : undefined;
+  const labOutput = isTerminal(2) && !isReplayed() ? LabOutput.unlessTurnedOff(streams) : undefined;
   const printLine = (stream: 1 | 2, line: string, end = '\n') => {
     session.finishSlice();
     const text = labOutput ? labOutput.textFor(stream, line) : line;

@@ -11,6 +11,7 @@ import {
 import { hintAtSimulation, mayConfuseWithRealKafka } from '../features/common/commandsOnPath/realToolHints';
 import { isClusterHidden } from '../features/course/labs/attempt/hiddenCluster';
 import { clockDistanceHint, clockJumpHint } from '../features/operations/clock/clockDistance';
+import { lossReporter } from '../features/views/changes/reporter';
 import { NoClusterError } from '../host/files/fileErrors';
 import { currentCommand } from '../host/process/commandState';
 import type { Streams } from '../host/terminal/streams';
@@ -37,6 +38,7 @@ export async function runToolWithHint(
   const watcher = new ToolWatcher([name, ...argv], hintStreams, noteSearches(streams, openContext));
   try {
     if (tools[name] && mayConfuseWithRealKafka(streams)) await hintAtSimulation(name, () => openContext(streams));
+    const reportLoss = lossReporter(streams, [name, ...argv]);
     const exitCode = await runTool(name, argv, streams, openContext, watcher);
     const session = openSessions().at(-1);
     const jump = session && (exitCode !== 0 || currentCommand().hasLoggedError) && clockJumpHint(session);
@@ -47,6 +49,7 @@ export async function runToolWithHint(
     if (distance) printHintLine(hintStreams, localized(await openContext(streams), distance));
     if (exitCode === 0 && name.endsWith('-perf-test') && !argv.some((word) => /^(?:-h|--help|--version)$/.test(word)))
       printHintLine(hintStreams, localized(await openContext(streams), speedNotice));
+    await reportLoss?.(exitCode === 0);
     return exitCode;
   } catch (error) {
     if (!(error instanceof NoClusterError)) throw error;

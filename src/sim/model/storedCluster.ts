@@ -14,6 +14,18 @@ export interface StoredCluster extends ClusterView {
   readonly ledger: Ledger;
   readonly audit: Audit;
   emptyCopyForReplay(): PastCluster;
+  /** The leaders, replicas and ISRs of all partitions, in a form that is quick to read and to compare. */
+  topicOutlines(): readonly TopicOutline[];
+  /** For the first partitions that have records, by name: a text that changes with each log of the partition. */
+  logOutlines(maxPartitions: number): ReadonlyMap<string, string>;
+}
+
+export interface TopicOutline {
+  readonly name: string;
+  /** The numbers of its partitions, such as "0,1". */
+  readonly numbers: string;
+  /** The leader, the replicas and the ISR of each, such as "1 1,2 1,2;2 2,1 2". */
+  readonly states: string;
 }
 
 /**

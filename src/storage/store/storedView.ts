@@ -2,7 +2,7 @@ import type { Topic } from '../../sim/model/cluster';
 import type { Events } from '../../sim/model/event';
 import type { History } from '../../sim/model/history';
 import type { Ledger } from '../../sim/model/ledger';
-import type { Audit, PastCluster, StoredCluster } from '../../sim/model/storedCluster';
+import type { Audit, PastCluster, StoredCluster, TopicOutline } from '../../sim/model/storedCluster';
 import { acknowledgementsSince } from './acknowledgements';
 import { batchDamage } from './batchDamage';
 import { memoryDatabase } from './database';
@@ -21,6 +21,7 @@ import { causesOfTimers, chapters, history, lastOffset } from './history';
 import { lastCommand, lastCommandKey, latestCommandLines } from './lastCommand';
 import { expiryTombstones, retryEffects } from './ledgerRows';
 import { lossAt, lossesOfDeletedTopics, lostRecords } from './lostRecords';
+import { logOutlines, topicOutlines } from './outlines';
 import { ReplayedCluster } from './pastCluster';
 import { fileProblems, isDamaged, tablesThatDifferFromReplay } from './rebuild';
 import { recordFates } from './recordFates';
@@ -84,6 +85,14 @@ export class StoredView extends StateView implements StoredCluster {
     historyDigest: () => historyDigest(this),
     stateDigest: () => stateDigest(this),
   };
+
+  topicOutlines(): readonly TopicOutline[] {
+    return topicOutlines(this);
+  }
+
+  logOutlines(maxPartitions: number): ReadonlyMap<string, string> {
+    return logOutlines(this, maxPartitions);
+  }
 
   emptyCopyForReplay(): PastCluster {
     const view = new StoredView(memoryDatabase(), this.profile, this.controller, this.clusterId);

@@ -7,6 +7,7 @@ import { waitForClients } from '../../../storage/sessions/passTime';
 import { assertChecks, parseChecks } from '../../common/checks/assert';
 import { evaluateCheck } from '../../common/checks/check';
 import { type CliContext, CliUsageError } from '../../common/command/context';
+import { isFreePlay } from '../../common/command/hints/freePlay';
 import { showsHints } from '../../common/command/hints/hint';
 import { terminalCanvas } from '../../common/command/printing/canvas';
 import { eventLines, eventOverview } from '../../views/status/events';
@@ -27,7 +28,9 @@ export async function settleCluster(context: CliContext, { until, limit }: Settl
   if (limit !== undefined && !until) throw new CliUsageError(['--limit needs --until']);
   const checks = until && parseChecks(until);
   const session = context.open();
-  const start = showsHints(context.streams) && session.read((view) => [view.nowMs, view.past.nextOffset()] as const);
+  // In free play, the report of every change says what has happened.
+  const tellsEvents = showsHints(context.streams) && !(isFreePlay(context.streams) && context.streams.isTerminal(1));
+  const start = tellsEvents && session.read((view) => [view.nowMs, view.past.nextOffset()] as const);
   const havePassed = () => checks!.every((check) => evaluateCheck(session.view, check).passed);
   if (checks) await runWaiting(session.waits.until(havePassed, limit ?? defaultLimitMs));
   else await runWaiting(session.waits.untilSettled());

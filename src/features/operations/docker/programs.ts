@@ -7,6 +7,7 @@ import { withRecorder } from '../../../storage/sessions/openSessions';
 import { printHintLine } from '../../common/command/hints/hint';
 import { localized, userTranslator } from '../../common/command/language';
 import { reportFailure } from '../../common/command/reportFailure';
+import { lossReporter } from '../../views/changes/reporter';
 import type { DockerContext } from './call';
 import { clusterKind, mayBeFromCompose } from './clusterKind';
 import { dockerArguments } from './commandLine';
@@ -27,7 +28,9 @@ export async function runDockerProgram(
   const words = ['docker', ...(argv ?? [])];
   const context = await openContext(argv ?? [], words);
   try {
+    const reportLoss = streams.isTerminal(2) ? lossReporter(streams, words) : undefined;
     const exitCode = await withRecorder(new CommandRecorder(words), () => runDocker(context, argv));
+    await reportLoss?.(exitCode === 0);
     if (exitCode === notFoundExitCode && currentHost().isInstalled && !mayBeFromCompose(context.path, streams.output))
       printHintLine(streams, localized(context, ['this shell never starts the real {0} again. Leave it: exit', name]));
     return exitCode;

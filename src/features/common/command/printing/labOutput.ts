@@ -24,7 +24,7 @@ export class LabOutput {
   ) {}
 
   /** Call it only if standard error is a terminal. */
-  static ifForLearner(streams: Streams): LabOutput | undefined {
+  static unlessTurnedOff(streams: Streams): LabOutput | undefined {
     const { KAFKA_LAB_NO_HINTS, KAFKA_LAB_PROMPT } = currentCommand().environment;
     if (KAFKA_LAB_NO_HINTS) return undefined;
     const isInDrill = streams.hidesHints;

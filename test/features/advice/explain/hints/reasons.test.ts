@@ -62,6 +62,7 @@ it('gives the cause of a failed kafka-lab produce, but only to a terminal', asyn
 it('gives no cause of a failed kafka-lab produce during practice', async () => {
   const { run, succeed } = terminalFolder();
   await succeed('kafka-lab practice topics --seed 1');
+  await succeed('kafka-lab produce pay a');
   expect(await run('kafka-lab produce pay a --partition 99')).toMatchObject({ exitCode: 1, hints: [] });
 });
 
@@ -73,7 +74,8 @@ it.each([
   const { succeed } = await withoutLeader(profile);
   const described = async () => (await succeed(`kafka-topics ${server} --describe --topic pay`)).out;
   const { hints } = await succeed(`${allowUnclean} ${entity}`);
-  expect(hints).toEqual(waits ? [expect.stringMatching(/every 300 s.*kafka-lab settle.*are lost/)] : []);
+  const hint = waits ? /every 300 s.*kafka-lab settle.*are lost/ : /1 acknowledged record of pay-0 is lost/;
+  expect(hints).toEqual([expect.stringMatching(hint)]);
   expect(await described()).toContain(waits ? 'Leader: none' : 'Leader: 3');
   await succeed('kafka-lab settle');
   expect(await described()).toContain('Leader: 3');

@@ -1,0 +1,22 @@
+import type { Command } from 'commander';
+import type { CliContext } from '../features/common/command/context';
+import { changeReporter, lossReporter, type Reporter } from '../features/views/changes/reporter';
+
+/** These commands leave the user's cluster alone, begin or end one, or run other commands that report by themselves. */
+const unreported: ReadonlySet<string> = new Set([
+  ...['learn', 'tour', 'lab', 'practice', 'drill', 'exam', 'shell', 'open'],
+  ...['init', 'destroy', 'compact', 'env', 'completion'],
+]);
+
+/** These change the cluster for others, until the user stops them. */
+const servers: ReadonlySet<string> = new Set(['serve', 'web']);
+
+/**
+ * What tells a terminal the effect of this command, by the purpose that the command declares.
+ * @param name the first word after `kafka-lab`
+ */
+export function reporterFor(context: CliContext, name: string, command: Command): Reporter | undefined {
+  if (unreported.has(name) || (command.opts().format ?? 'text') !== 'text') return undefined;
+  if (command.declaredPurpose?.effect === 'changes' && !servers.has(name)) return changeReporter(context);
+  return lossReporter(context.streams, ['kafka-lab', ...context.argv]);
+}

@@ -1,0 +1,16 @@
+import type { Paint } from '../../../base/text/paint';
+import type { Phrase } from '../../../base/text/phrase';
+
+/** One sentence of a report, or a few that belong together. */
+export interface Finding {
+  readonly text: Phrase;
+  /** Without it, the text has no colour. */
+  readonly tone?: Extract<keyof Paint, 'bad' | 'warning' | 'good' | 'faint'>;
+  /** The text begins with a name, such as that of a topic, so its first letter stays as it is. */
+  readonly beginsWithName?: boolean;
+}
+
+/** Joins sentences, and leaves out those that do not apply. */
+export function sentences(first: Phrase, ...others: readonly (Phrase | false | undefined)[]): Phrase {
+  return others.reduce<Phrase>((all, each) => (each ? ['{0} {1}', all, each] : all), first);
+}

@@ -1,0 +1,68 @@
+import { parsePartitionName } from '../../../base/protocol/topicPartition';
+import { durationPhrase } from '../../../base/text/durations';
+import { type Phrase, type Translator, verbatim } from '../../../base/text/phrase';
+import type { EventGroup, EventKind } from '../../../sim/model/event';
+import type { StoredCluster } from '../../../sim/model/storedCluster';
+import type { ClockMode } from '../../../storage/sessions/clock';
+import type { Finding } from './finding';
+import { type ClusterState, hasContinued } from './states';
+
+/** The worst first. The states show nodes, leaders and ISRs, but only the history has these, such as a cut link. */
+const toldKinds: readonly EventKind[] = ['loss', 'fault', 'deletion', 'config', 'cluster'];
+
+/** A shorter time is only that of the command's own work, ms. */
+const minToldTimeMs = 5000;
+
+const clockSentences = {
+  live: 'The clock now follows the real time.',
+  manual: 'The clock now stands still between commands.',
+  script: 'The clock now stands still, and sleep in a script moves it.',
+} as const satisfies Readonly<Record<ClockMode, string>>;
+
+/** The entries of `kafka-lab events` that no other sentence of the report covers. */
+export function eventFindings(view: StoredCluster, before: ClusterState, translate: Translator): readonly Finding[] {
+  if (!hasContinued(view, before)) return [];
+  return view.events
+    .groupedSince(before.nextOffset, translate)
+    .filter(({ first }) => toldKinds.includes(first.kind) && !isScheduling(view, first.offset))
+    .sort((one, other) => toldKinds.indexOf(one.first.kind) - toldKinds.indexOf(other.first.kind))
+    .map((group) => findingOf(view, group));
+}
+
+/** The report names a command with `--after` among the pending ones. */
+function isScheduling(view: StoredCluster, offset: number): boolean {
+  const [entry] = view.past.records({ firstOffset: offset, lastOffset: offset });
+  return entry?.record.type === 'ScheduledActionRecord' && entry.record.state === 'pending';
+}
+
+function findingOf(view: StoredCluster, { first: { subject, what }, count }: EventGroup): Finding {
+  const event = verbatim(`${subject}: ${what}`);
+  const text: Phrase = count === 1 ? event : ['{0} similar events, such as {1}', count, event];
+  const topic = view.topic(subject) ?? parsePartitionName(subject);
+  return { text: ['{0}.', text], beginsWithName: topic !== undefined };
+}
+
+const processesOf = ({ nodes }: ClusterState): string =>
+  nodes.map(({ process, processSinceMs }) => `${process} ${processSinceMs}`).join();
+
+/** @param isAlone the report has nothing else to say */
+export function clockFindings(before: ClusterState, after: ClusterState, isAlone: boolean): readonly Finding[] {
+  if (after.clockMode !== before.clockMode) return [{ text: [clockSentences[after.clockMode]] }];
+  const movedMs = after.nowMs - before.nowMs;
+  const hasSameHistory = after.lastRecord === before.lastRecord;
+  // A live clock moves a little while the command runs.
+  const hasMoved = movedMs >= (after.clockMode === 'live' ? 1000 : 1);
+  if (isAlone && hasSameHistory)
+    return [
+      {
+        text: hasMoved
+          ? ['The clock moved by {0}. Nothing else has changed.', durationPhrase(movedMs)]
+          : ['Nothing has changed.'],
+      },
+    ];
+  // A broker's start or stop takes some seconds, which the user has not asked for.
+  const hasSameProcesses = processesOf(before) === processesOf(after);
+  return movedMs >= minToldTimeMs && hasSameProcesses
+    ? [{ text: ['The clock moved by {0}.', durationPhrase(movedMs)], tone: 'faint' }]
+    : [];
+}

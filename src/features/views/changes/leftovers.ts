@@ -1,0 +1,84 @@
+import { offering, type Phrase } from '../../../base/text/phrase';
+import type { ClusterNode } from '../../../sim/model/cluster';
+import { hasProcess, isBroker, isDownWithSession } from '../../../sim/model/liveness';
+import type { ClusterView } from '../../../sim/model/turn';
+import { isZooKeeperFault } from '../../../sim/model/zooKeeperState';
+import { zooKeeperNotes } from '../../../sim/story/zooKeeperFailure';
+import type { Finding } from './finding';
+import { nodesPhrase } from './nodes';
+import { countOf, firstNameOf, hasChanged, maxNamedPartitions, type PartitionGroup } from './partitionChanges';
+import { hasSpread, having, someOf } from './partitions';
+import type { ClusterState } from './states';
+
+const maxNamedFaults = 3;
+
+/** Whether a node is back or a fault has ended. Then the user may think that all is well. */
+export function isRepair(before: ClusterState, after: ClusterState): boolean {
+  const runs = ({ process }: ClusterNode) => process === 'running';
+  const wasDown = (id: number) => before.nodes.some((node) => node.id === id && !runs(node));
+  return after.faultCount < before.faultCount || after.nodes.some((node) => runs(node) && wasDown(node.id));
+}
+
+/** What a command has left in place, the worst first. */
+export function leftoverFindings(
+  view: ClusterView,
+  before: ClusterState,
+  groups: readonly PartitionGroup[],
+): readonly Finding[] {
+  return [...partitionLeftovers(groups), ...nodeLeftovers(view, before), ...faultLeftovers(view)];
+}
+
+function partitionLeftovers(groups: readonly PartitionGroup[]): readonly Finding[] {
+  const changed = groups.filter(hasChanged);
+  const isCounted = countOf(changed) > maxNamedPartitions;
+  for (const problem of ['hasNoLeader', 'refusesWrites'] as const) {
+    // The report has counted these already.
+    if (isCounted && groups.some(({ before, after }) => before[problem] !== after[problem])) continue;
+    const left = having(isCounted ? groups : groups.filter((group) => !hasChanged(group)), problem);
+    if (left.length === 0) continue;
+    const sentence =
+      problem === 'hasNoLeader'
+        ? 'Still without a leader: {0}. See why: {1}'
+        : 'Still refusing acks=all: {0}. See why: {1}';
+    const command = countOf(left) === 1 ? `kafka-lab explain ${firstNameOf(left)}` : 'kafka-lab explain';
+    return [{ text: [sentence, someOf(left), command], tone: 'bad' }];
+  }
+  return [];
+}
+
+function nodeLeftovers(view: ClusterView, before: ClusterState): readonly Finding[] {
+  const isUnchanged = ({ id, process }: ClusterNode) =>
+    before.nodes.some((node) => node.id === id && node.process === process);
+  const nodes = view.nodes().filter(isUnchanged);
+  const [frozen, down] = [
+    nodes.filter(({ process }) => process === 'paused'),
+    nodes.filter((node) => !hasProcess(node) && !(isBroker(node) && isDownWithSession(node))),
+  ];
+  const findings: Finding[] = [];
+  if (frozen.length > 0) {
+    const command = offering('recovery', `kafka-lab fault resume ${frozen.map(({ id }) => id).join(' ')}`);
+    findings.push({ text: ['Still frozen: {0}. To resume: {1}', nodesPhrase(frozen), command], tone: 'warning' });
+  }
+  if (down.length > 0) findings.push({ text: ['Still down: {0}.', nodesPhrase(down)], tone: 'faint' });
+  return findings;
+}
+
+function faultLeftovers(view: ClusterView): readonly Finding[] {
+  const faults = view.faults().filter((fault) => !isZooKeeperFault(fault) && fault.kind !== 'stepwise');
+  const names = faults.slice(0, maxNamedFaults).map(({ kind, target }) => `${kind} ${target}`.trimEnd());
+  const list: Phrase =
+    faults.length > names.length
+      ? ['{0}, and {1} more', names.join('; '), faults.length - names.length]
+      : names.join('; ');
+  return [
+    ...zooKeeperNotes(view).map((text): Finding => ({ text, tone: 'warning' })),
+    ...(faults.length > 0 ? [{ text: ['Faults that remain: {0}.', list], tone: 'warning' } as const] : []),
+  ];
+}
+
+/** A broker that is back does not get its partitions back at once. */
+export function preferredLeaderFindings(groups: readonly PartitionGroup[]): readonly Finding[] {
+  if (!hasSpread(groups, 'awaitsPreferredLeader')) return [];
+  const waiting = someOf(having(groups, 'awaitsPreferredLeader'));
+  return [{ text: ['The preferred leader does not lead again yet: {0}.', waiting], tone: 'faint' }];
+}

@@ -1,0 +1,48 @@
+import { countPhrase, type Phrase } from '../../../base/text/phrase';
+import type { StoredCluster } from '../../../sim/model/storedCluster';
+import { type Finding, sentences } from './finding';
+import { hasContinued, type LossState } from './states';
+
+/** The partitions in which `one` has more lost records than `other`, each with the difference. */
+export function lossesBeyond(view: StoredCluster, one: LossState, other: LossState): ReadonlyMap<string, number> {
+  const losses = new Map<string, number>();
+  if (one.lostCounts.size === 0) return losses;
+  const topicNames = new Map(view.topics().map(({ key, name }) => [String(key), name]));
+  for (const [key, count] of one.lostCounts) {
+    const [topicKey = '', partition] = key.split('-');
+    const more = count - (other.lostCounts.get(key) ?? 0);
+    if (more > 0 && topicNames.has(topicKey)) losses.set(`${topicNames.get(topicKey)}-${partition}`, more);
+  }
+  return losses;
+}
+
+/** The acknowledged records that were lost between the two states, or that `undo` has brought back. */
+export function lossFindings(view: StoredCluster, before: LossState, after: LossState): readonly Finding[] {
+  const isContinued = hasContinued(view, before);
+  const lost = lossesBeyond(view, after, before);
+  if (lost.size > 0) {
+    const count = totalOf(lost);
+    const text = sentences(
+      count === 1
+        ? ['1 acknowledged record of {0} is lost.', placeOf(lost)]
+        : ['{1} acknowledged records of {0} are lost.', placeOf(lost), count],
+      // A snapshot brings the commands that were before it, and one of those has caused the loss.
+      isContinued && after.lastCommandKey !== '' ? ['Take it back: kafka-lab undo'] : undefined,
+    );
+    return [{ text, tone: 'bad' }];
+  }
+  // While the history goes on, a lost record also stops counting when retention deletes its offset.
+  const restored = isContinued ? new Map<string, number>() : lossesBeyond(view, before, after);
+  if (restored.size === 0) return [];
+  const text: Phrase = ['No longer lost: {0} of {1}.', countPhrase(totalOf(restored), 'record'), placeOf(restored)];
+  return [{ text, tone: 'good' }];
+}
+
+function totalOf(losses: ReadonlyMap<string, number>): number {
+  return [...losses.values()].reduce((sum, count) => sum + count, 0);
+}
+
+function placeOf(losses: ReadonlyMap<string, number>): Phrase {
+  const [first = ''] = losses.keys();
+  return losses.size === 1 ? first : countPhrase(losses.size, 'partition');
+}

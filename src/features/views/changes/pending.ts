@@ -1,0 +1,75 @@
+import { durationPhrase } from '../../../base/text/durations';
+import type { Sentence } from '../../../base/text/korean/sentences';
+import { offering, type Phrase } from '../../../base/text/phrase';
+import { shellText } from '../../../base/text/shell';
+import { type DueCause, lagTimers } from '../../../sim/model/causes';
+import { isBroker, isDownWithSession } from '../../../sim/model/liveness';
+import type { ClusterView, DueEvent } from '../../../sim/model/turn';
+import { dueEvents } from '../../../sim/timers/dueEvents';
+import type { ClockMode } from '../../../storage/sessions/clock';
+import type { Finding } from './finding';
+import { nodesPhrase } from './nodes';
+
+type TimerKind = DueCause['rule'];
+
+/** The timers that a user waits for, each with what has not happened yet. {0} are the nodes of all such timers. */
+const awaitedTimers: Readonly<Partial<Record<TimerKind, Sentence>>> = {
+  'session-expired': 'The cluster has not noticed the failure of {0} yet.',
+  'controller-lost': 'The quorum has not elected a new controller yet.',
+  'stopped-fetching': 'The ISR still includes {0}, so writes with acks=all wait.',
+  'fell-behind': 'The ISR still includes {0}, so writes with acks=all wait.',
+  'came-up': 'Not in the cluster yet: {0}.',
+  'caught-up': 'Still catching up: {0}.',
+  'shutdown-timed-out': 'Still shutting down: {0}.',
+};
+
+/** These timers elect no leader, so a wait for them needs no warning of a loss. */
+const copyingTimers: readonly TimerKind[] = [...lagTimers, 'caught-up', 'fetched', 'fetched-slowly', 'load'];
+
+/** What the cluster will do next by itself, and how to let that time pass. */
+export function pendingFindings(view: ClusterView, clockMode: ClockMode): readonly Finding[] {
+  const timers = dueEvents(view, view.nowMs).filter(({ atMs }) => Number.isFinite(atMs));
+  const awaited = timers.filter((timer) => isAwaited(view, timer));
+  const alike = awaited.filter(({ cause }) => awaitedTimers[cause.rule] === awaitedTimers[awaited[0]!.cause.rule]);
+  const scheduled = timers.find(({ cause }) => cause.rule === 'scheduled');
+  const findings = [...(alike.length > 0 ? [awaitedFinding(alike)] : unnoticedFailures(view))];
+  if (scheduled?.cause.rule === 'scheduled') {
+    const command = shellText(scheduled.cause.words);
+    findings.push({ text: ['Pending, due in {0}: {1}', durationPhrase(scheduled.atMs - view.nowMs), command] });
+  }
+  const last = alike.at(-1) ?? scheduled;
+  return last ? [...findings, { text: waitAdvice(view, timers, last, clockMode) }] : findings;
+}
+
+function isAwaited(view: ClusterView, { cause }: DueEvent): boolean {
+  if (cause.rule !== 'caught-up') return cause.rule in awaitedTimers;
+  // Every follower of a new leader has this timer, also one that is in sync.
+  const [outOfSync] = view.partitionsOnBroker(cause.node.id, 'out-of-sync');
+  return outOfSync !== undefined;
+}
+
+function awaitedFinding(timers: readonly DueEvent[]): Finding {
+  const nodes = timers.flatMap(({ cause }) => ('node' in cause ? [cause.node] : []));
+  const distinct = [...new Map(nodes.map((node) => [node.id, node])).values()].sort((one, other) => one.id - other.id);
+  return { text: [awaitedTimers[timers[0]!.cause.rule]!, nodesPhrase(distinct)], tone: 'warning' };
+}
+
+function waitAdvice(view: ClusterView, timers: readonly DueEvent[], last: DueEvent, clockMode: ClockMode): Phrase {
+  // A throttled follower's timer is only its next fetch.
+  if (last.cause.rule === 'caught-up' && last.cause.throttled)
+    return ['Wait for its end: {0}', offering('recovery', 'kafka-lab settle')];
+  const waitMs = 1000 * Math.max(1, Math.ceil((last.atMs - view.nowMs) / 1000));
+  const mayElect = timers.some(({ atMs, cause }) => atMs <= view.nowMs + waitMs && !copyingTimers.includes(cause.rule));
+  const advance = `kafka-lab clock advance ${waitMs / 1000}s`;
+  const command = mayElect ? offering('recovery', advance) : advance;
+  return clockMode === 'live'
+    ? ['Wait {0}, or skip that time: {1}', durationPhrase(waitMs), command]
+    : ['Let that time pass: {0}', command];
+}
+
+/** Only a controller or ZooKeeper can end a session. */
+function unnoticedFailures(view: ClusterView): readonly Finding[] {
+  const nodes = view.nodes().filter((node) => isBroker(node) && isDownWithSession(node));
+  if (nodes.length === 0) return [];
+  return [{ text: ['The cluster cannot notice the failure of {0} now.', nodesPhrase(nodes)], tone: 'warning' }];
+}
