@@ -1,4 +1,5 @@
-// npm run pictures: makes the pictures of the site and of two terminals. It needs a build, chromium and tmux.
+// npm run pictures: makes the pictures of the site and of the terminals. It needs a build, chromium, tmux and a
+// font with Hangul.
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -48,31 +49,59 @@ await page.mouse.move(0, 0);
 await page.locator('.site-guide-text').evaluate((text) => text.scrollTo(0, 0));
 await page.screenshot({ path: join(project, 'docs/guide/pictures/site.png') });
 
-// tmux shows a shell at the top and kafka-lab watch below.
-const tmux = (...argv) => execFileSync('tmux', ['-L', 'kafka-lab-pictures', ...argv], { env, encoding: 'utf8' });
+const tmux = (...argv) => execFileSync('tmux', ['-u', '-L', 'kafka-lab-pictures', ...argv], { env, encoding: 'utf8' });
 const path = `PATH=${folder}:$PATH`;
-tmux('-f', '/dev/null', 'new-session', '-d', '-x', '110', '-y', '38', '-c', folder, `${path} PS1='$ ' bash --norc`);
-tmux('set', '-g', 'status', 'off');
-tmux('split-window', '-l', '24', '-c', folder, `${path} kafka-lab watch`);
 const type = async (line) => {
   tmux('send-keys', '-t', '0.0', line, 'Enter');
   await page.waitForTimeout(1500);
 };
-await type('clear');
+
+// A shell at the top, and kafka-lab watch below.
+await openTerminal(110, 38, 'KAFKA_LAB_NO_HINTS=1');
+tmux('split-window', '-l', '24', '-c', folder, `${path} kafka-lab watch`);
 await type('kafka-lab broker start 1');
 await type('kafka-lab broker kill 3');
 await type('kafka-lab clock advance 20s');
 await type('kafka-topics --bootstrap-server localhost:9092 --describe --topic orders | cut -f 2-');
-const panes = ['0.0', '0.1'].map((pane) => `<pre>${asHtml(tmux('capture-pane', '-e', '-p', '-t', pane))}</pre>`);
-tmux('kill-server');
-const style =
-  'body{margin:0}div{background:#1d2430;color:#e6e6e6;display:inline-block}' +
-  'pre{font:14px/1.35 "DejaVu Sans Mono",monospace;margin:0;padding:10px 14px}pre+pre{border-top:2px solid #4a5568}';
-const screen = await browser.newPage({ viewport: { width: 1280, height: 900 } });
-await screen.setContent(`<style>${style}</style><div>${panes.join('')}</div>`);
-await screen.locator('div').screenshot({ path: join(project, 'docs/guide/pictures/terminal.png') });
+await photographTerminal('terminal.png', ['0.0', '0.1']);
+
+for (const [name, locale] of [
+  ['failover.png', 'C.UTF-8'],
+  ['failover.ko.png', 'ko_KR.UTF-8'],
+]) {
+  run('kafka-lab init --seed 7 --force');
+  await openTerminal(80, 24, `LC_ALL= LANG=${locale}`);
+  await type('kafka-topics --bootstrap-server localhost:9092 --create --topic orders \\');
+  await type('  --replica-assignment 1:2:3');
+  await type('kafka-lab produce orders paid shipped');
+  await type('kafka-lab broker kill 1');
+  await type('kafka-lab clock advance 9s');
+  await photographTerminal(name, ['0.0']);
+}
 await browser.close();
 rmSync(folder, { recursive: true });
+
+async function openTerminal(columns, rows, variables) {
+  const shell = `${path} ${variables} PS1='$ ' bash --norc`;
+  tmux('-f', '/dev/null', 'new-session', '-d', '-x', `${columns}`, '-y', `${rows}`, '-c', folder, shell);
+  tmux('set', '-g', 'status', 'off');
+  await type('clear');
+}
+
+/** Also closes the terminal. */
+async function photographTerminal(name, paneNames) {
+  const panes = paneNames.map((pane) => `<pre>${asHtml(tmux('capture-pane', '-e', '-p', '-t', pane))}</pre>`);
+  tmux('kill-server');
+  const style =
+    'body{margin:0}div{background:#1d2430;color:#e6e6e6;display:inline-block}' +
+    'pre{font:14px/1.35 "DejaVu Sans Mono",monospace;margin:0;padding:10px 14px}pre+pre{border-top:2px solid #4a5568}' +
+    'i{font-style:normal;display:inline-block;width:2ch;text-align:center}';
+  const screen = await browser.newPage({ viewport: { width: 1280, height: 900 } });
+  // A terminal gives a Hangul syllable two columns, but a font may not.
+  const html = panes.join('').replace(/[가-힣]/g, '<i>$&</i>');
+  await screen.setContent(`<style>${style}</style><div>${html}</div>`);
+  await screen.locator('div').screenshot({ path: join(project, 'docs/guide/pictures', name) });
+}
 
 /** Converts text with ANSI escape sequences for colours and styles (SGR codes) to HTML. */
 function asHtml(text) {
