@@ -234,4 +234,8 @@ export const checkSentences = {
   broker: '브로커',
   node: '노드',
   'had a power failure': '정전을 겪은',
+  'number of non-preferred leaders of topic {0}': '토픽 {0}에서 선호 리더가 리더가 아닌 파티션 수',
+  'number of topics among {0} that do not accept writes with acks=all': '{0} 중 acks=all 쓰기가 안 되는 토픽 수',
+  'number of times that a partition of {0} was without a leader or under its minimum':
+    '{0}의 파티션이 리더를 잃거나 min ISR을 채우지 못한 횟수',
 } as const;

@@ -20,7 +20,7 @@ export interface Aspect<S> {
   /** Replaces the usual message if the check's pattern is "some" or "none". */
   someOrNoneMessage?(subject: S, value: Value, hasPassed: boolean): Phrase;
   /** Replaces the usual message if a check fails because the number is too high. */
-  tooHighMessage?(view: StoredCluster): Phrase;
+  tooHighMessage?(view: StoredCluster, argument: string): Phrase;
   /** What the ids in the value name. The default is brokers. */
   readonly nodeKind?: NodeKind;
   /** Set if the value is always one of these words. */

@@ -217,7 +217,7 @@ function evaluateOne(view: StoredCluster, check: Check, { aspect, subject, argum
     if (result.passed) requireKnownValues(view, check.pattern, aspect, value);
     if (!result.passed && value === 'gone' && aspect.notFoundError) throw aspect.notFoundError(view, subject);
     if (!result.passed && aspect.tooHighMessage && isTooHigh(Number(value), check.pattern))
-      return { ...result, message: aspect.tooHighMessage(view) };
+      return { ...result, message: aspect.tooHighMessage(view, argument) };
     return result.passed
       ? result
       : { ...result, reasons: aspect.explainFailure?.(view, subject, check.pattern, argument) ?? [] };

@@ -3,6 +3,7 @@ import { knowledgeOf } from '../../../sim/model/knowledge';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { Aspect, SubjectKind } from './aspect';
 import { interruptionsAspect } from './interruptions';
+import { topicFilter } from './knownNames';
 import { isTooHigh } from './pattern';
 import { throttleSettings } from './throttles';
 import { unwritableTopics } from './unwritableTopics';
@@ -10,16 +11,25 @@ import { unwritableTopics } from './unwritableTopics';
 const maxReasons = 3;
 
 /** An aspect that counts findings. If there are too many, the first ones are the reasons. */
-function findingsAspect(label: Phrase, find: (view: StoredCluster) => readonly Phrase[]): Aspect<undefined> {
+function findingsAspect(
+  label: (argument: string) => Phrase,
+  find: (view: StoredCluster, argument: string) => readonly Phrase[],
+): Aspect<undefined> {
   return {
     kind: 'number',
-    label: () => label,
-    read: (view) => find(view).length,
-    explainFailure: (view, _subject, pattern) => {
-      const findings = find(view);
+    label: (_subject, argument) => label(argument),
+    read: (view, _subject, argument) => find(view, argument).length,
+    explainFailure: (view, _subject, pattern, argument) => {
+      const findings = find(view, argument);
       return isTooHigh(findings.length, pattern) ? findings.slice(0, maxReasons) : [];
     },
   };
+}
+
+function unwritableLabel(topics: string): Phrase {
+  return topics === ''
+    ? ['number of topics that do not accept writes with acks=all']
+    : ['number of topics among {0} that do not accept writes with acks=all', topics];
 }
 
 /** The properties of the whole cluster that a check can read. */
@@ -43,8 +53,11 @@ export const clusterChecks: SubjectKind<undefined> = {
       read: (view) => view.migration().phase,
     },
     interruptions: interruptionsAspect,
-    throttles: findingsAspect(['number of throttle settings'], throttleSettings),
-    unwritable: findingsAspect(['number of topics that do not accept writes with acks=all'], unwritableTopics),
+    throttles: findingsAspect(() => ['number of throttle settings'], throttleSettings),
+    unwritable: {
+      ...findingsAspect(unwritableLabel, (view, topics) => unwritableTopics(view, topicFilter(view, topics))),
+      argument: 'optional',
+    },
   },
   states: { copied: { aspect: 'origin', value: 'a copy' } },
 };

@@ -1,16 +1,27 @@
 import type { Phrase } from '../../../base/text/phrase';
+import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { commandOrReason } from '../../../sim/story/causeText';
 import { type Interruption, interruptionsIn } from '../harm/interruptions';
 import type { Aspect } from './aspect';
+import { topicFilter } from './knownNames';
 
-/** The number of commands and timers that have interrupted a partition. */
+/** The number of commands and timers that have interrupted a partition. The argument lists the topics that count. */
 export const interruptionsAspect: Aspect<undefined> = {
   kind: 'number',
   onlyGrows: true,
-  label: () => ['number of times that a partition was without a leader or under its minimum'],
-  read: (view) => new Set(interruptionsIn(view).map(({ offset }) => offset)).size,
-  tooHighMessage: (view) => describe(interruptionsIn(view)[0]!),
+  argument: 'optional',
+  label: (_subject, topics) =>
+    topics === ''
+      ? ['number of times that a partition was without a leader or under its minimum']
+      : ['number of times that a partition of {0} was without a leader or under its minimum', topics],
+  read: (view, _subject, topics) => new Set(interruptionsOf(view, topics).map(({ offset }) => offset)).size,
+  tooHighMessage: (view, topics) => describe(interruptionsOf(view, topics)[0]!),
 };
+
+function interruptionsOf(view: StoredCluster, topics: string): readonly Interruption[] {
+  const counts = topicFilter(view, topics);
+  return interruptionsIn(view).filter(({ topic }) => counts(topic));
+}
 
 function describe({ cause, what, stoppedIds, missingId }: Interruption): Phrase {
   const command = commandOrReason(cause);

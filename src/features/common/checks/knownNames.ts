@@ -28,6 +28,17 @@ export function requireKnownTopic(view: StoredCluster, name: string): void {
   if (mostPartitions(view, name) === 0) throw new NotFoundError(['there is no topic {0}', name]);
 }
 
+/**
+ * Selects the topics of a list such as "orders,payments". An empty list selects all topics.
+ * @throws NotFoundError if the cluster has never had one of them
+ */
+export function topicFilter(view: StoredCluster, list: string): (topic: string) => boolean {
+  if (list === '') return () => true;
+  const names = list.split(',');
+  for (const name of names) requireKnownTopic(view, name);
+  return (topic) => names.includes(topic);
+}
+
 /** @throws NotFoundError if the cluster has never had a topic or a partition with this name */
 export function requireKnownTopicOrPartition(view: StoredCluster, name: string): void {
   const [, topic, number] = /^(.+)-(0|[1-9]\d{0,8})$/.exec(name) ?? [];

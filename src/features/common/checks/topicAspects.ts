@@ -9,7 +9,7 @@ import { type Aspect, existenceStates, type SubjectKind } from './aspect';
 import { NotFoundError } from './notFoundError';
 import { isTooHigh } from './pattern';
 import { type RealPartition, realConfig, realTopicOf } from './realView';
-import { topicNotFound, whyOutOfSync } from './reasons';
+import { topicNotFound, whyNotLeading, whyOutOfSync } from './reasons';
 
 function topicOf(view: StoredCluster, name: string): Topic {
   const topic = view.topic(name);
@@ -39,12 +39,22 @@ function outOfSyncReasons(view: StoredCluster, partitions: readonly Partition[])
   return [...reasons.values()].slice(0, maxReasons);
 }
 
-type Title = 'partitions' | 'offline partitions' | 'under-replicated partitions' | 'partitions under min ISR';
+function preferredLeaderReasons(view: StoredCluster, partitions: readonly Partition[]): readonly Phrase[] {
+  return partitions.slice(0, 1).flatMap((partition) => whyNotLeading(view, partition, partition.replicas[0]!));
+}
+
+type Title =
+  | 'partitions'
+  | 'offline partitions'
+  | 'under-replicated partitions'
+  | 'partitions under min ISR'
+  | 'non-preferred leaders';
 
 /** An aspect that counts the matching partitions of a topic, in the simulation or on a real cluster. */
 function countAspect(
   title: Title,
   matches: (partition: RealPartition, context: CountContext) => boolean,
+  reasonsFor = outOfSyncReasons,
 ): Aspect<string> {
   const matching = (view: StoredCluster, name: string) => {
     const topic = topicOf(view, name);
@@ -64,7 +74,7 @@ function countAspect(
     },
     explainFailure: (view, name, pattern) => {
       const partitions = matching(view, name);
-      return title !== 'partitions' && isTooHigh(partitions.length, pattern) ? outOfSyncReasons(view, partitions) : [];
+      return title !== 'partitions' && isTooHigh(partitions.length, pattern) ? reasonsFor(view, partitions) : [];
     },
   };
 }
@@ -122,6 +132,11 @@ export const topicChecks: SubjectKind<string> = {
     offline: countAspect('offline partitions', ({ leader }, { alive }) => !alive.has(leader)),
     'under-replicated': countAspect('under-replicated partitions', ({ isr, replicas }) => isr.length < replicas.length),
     'under-min-isr': countAspect('partitions under min ISR', ({ isr }, { minIsr }) => isr.length < minIsr),
+    'not-preferred': countAspect(
+      'non-preferred leaders',
+      ({ leader, replicas }) => leader !== replicas[0],
+      preferredLeaderReasons,
+    ),
     config: {
       kind: 'text',
       // The argument is the configuration's name, as in "topic orders config retention.ms 1000".

@@ -13,20 +13,51 @@ import { writtenRecords } from './recordAspects';
 /** A topic that accepts only smaller batches is of no use to an application. */
 const ordinaryBatchBytes = 1000;
 
-/** One reason for each topic in which a write with acks=all fails or hangs now. Internal topics count too. */
-export function unwritableTopics(view: StoredCluster): readonly Phrase[] {
+/** One reason for each selected topic in which a write with acks=all fails or hangs now. */
+export function unwritableTopics(view: StoredCluster, isSelected: (topic: string) => boolean): readonly Phrase[] {
   const reachability = new Reachability(view);
-  const reasonsOf = (topic: Topic): readonly Phrase[] => {
-    for (const partition of view.partitions(topic)) {
-      const problem = writeProblem(view, reachability, partition);
-      if (problem) return [problem];
-    }
-    return refusesItsRecords(view, topic) ? [['{0} is compacted, but has records without a key', topic.name]] : [];
-  };
-  return view.topics().flatMap((topic) => (topic.deleting ? [] : reasonsOf(topic)));
+  const problemOf = (partition: Partition) => refusalOf(view, reachability, partition) ?? waitOf(view, partition);
+  return Array.from(problemsByTopic(view, isSelected, problemOf).values());
 }
 
-function writeProblem(view: StoredCluster, reachability: Reachability, partition: Partition): Phrase | undefined {
+/**
+ * Why each selected topic refuses a write with acks=all now. A write that only waits is not refused, unless the ISR is
+ * too small without the followers that it waits for.
+ */
+export function refusingTopics(
+  view: StoredCluster,
+  isSelected: (topic: string) => boolean,
+): ReadonlyMap<string, Phrase> {
+  const reachability = new Reachability(view);
+  return problemsByTopic(view, isSelected, (partition) => {
+    const refusal = refusalOf(view, reachability, partition);
+    if (refusal) return refusal;
+    const fetchingCount = partition.isr.length - hangingFollowers(view, partition).length;
+    return fetchingCount < effectiveMinIsr(view, partition) ? waitOf(view, partition) : undefined;
+  });
+}
+
+function problemsByTopic(
+  view: StoredCluster,
+  isSelected: (topic: string) => boolean,
+  problemOf: (partition: Partition) => Phrase | undefined,
+): ReadonlyMap<string, Phrase> {
+  const firstProblemOf = (topic: Topic): Phrase | undefined => {
+    for (const partition of view.partitions(topic)) {
+      const problem = problemOf(partition);
+      if (problem) return problem;
+    }
+    return refusesItsRecords(view, topic) ? ['{0} is compacted, but has records without a key', topic.name] : undefined;
+  };
+  const problems = new Map<string, Phrase>();
+  for (const topic of view.topics()) {
+    const problem = topic.deleting || !isSelected(topic.name) ? undefined : firstProblemOf(topic);
+    if (problem) problems.set(topic.name, problem);
+  }
+  return problems;
+}
+
+function refusalOf(view: StoredCluster, reachability: Reachability, partition: Partition): Phrase | undefined {
   const name = partitionText(partition);
   if (!hasActiveLeader(view, partition)) return ['{0} has no leader that answers', name];
   if (clientPlaces.every((place) => reachability.whyUnreachable(place, view.node(partition.leader)!)))
@@ -35,9 +66,14 @@ function writeProblem(view: StoredCluster, reachability: Reachability, partition
   if (partition.isr.length < minIsr)
     return ['the ISR size of {0} is {1}, but min.insync.replicas requires {2}', name, partition.isr.length, minIsr];
   const tooLarge = sizeFailure(view, partition, ordinaryBatchBytes);
-  if (tooLarge) return ['{0} refuses a batch of {1} bytes: {2}', name, ordinaryBatchBytes, tooLarge.errorCode];
+  return tooLarge && ['{0} refuses a batch of {1} bytes: {2}', name, ordinaryBatchBytes, tooLarge.errorCode];
+}
+
+function waitOf(view: StoredCluster, partition: Partition): Phrase | undefined {
   const [follower] = hangingFollowers(view, partition);
-  return follower === undefined ? undefined : ['a write to {0} waits for broker {1}', name, follower];
+  return follower === undefined
+    ? undefined
+    : ['a write to {0} waits for broker {1}', partitionText(partition), follower];
 }
 
 /** A compacted topic refuses records without a key. That matters only if its producers write such records. */

@@ -1,4 +1,4 @@
-import type { Message, Phrase } from '../../../base/text/phrase';
+import type { Phrase } from '../../../base/text/phrase';
 import type { Cause } from '../../../sim/model/causes';
 import { commandOrReason } from '../../../sim/story/causeText';
 import { type Protection, weakens } from './protections';
@@ -13,10 +13,12 @@ export interface Harm {
     | 'fewer-replicas'
     | 'weaker-setting'
     | 'no-leader'
-    | 'under-minimum';
+    | 'under-minimum'
+    | 'refuses-writes';
   readonly topic: string;
   readonly what: Phrase;
-  readonly cause: Cause;
+  /** Undefined if the history does not show why a topic refuses writes. */
+  readonly cause: Cause | undefined;
   /** If a timer is the cause: the last command before it that changed a node, a fault or a setting. */
   readonly after?: Cause | undefined;
   /** The weaker setting, or the one under which records have expired. */
@@ -43,7 +45,8 @@ export function allows(intended: Harm, harm: Harm): boolean {
 }
 
 /** The harm, and the command that did it. */
-export function harmMessage({ what, cause, after }: Harm): Message {
+export function harmMessage({ what, cause, after }: Harm): Phrase {
+  if (!cause) return what;
   return after
     ? ['{0}. The cause: {1}, after {2}', what, commandOrReason(cause), commandOrReason(after)]
     : ['{0}. The cause: {1}', what, commandOrReason(cause)];

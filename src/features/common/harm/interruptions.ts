@@ -1,16 +1,20 @@
+import type { Cause } from '../../../sim/model/causes';
 import { noLeader } from '../../../sim/model/cluster';
 import type { HistoryEntry } from '../../../sim/model/history';
 import { PastConfigs } from '../../../sim/model/pastConfigs';
 import type { ClusterRecord } from '../../../sim/model/records';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
+import { minIsrForWrites } from '../../../sim/rules/writes';
 import { applyChange, initialPartitionState, type PartitionState } from '../../../sim/story/partitionStory';
 import type { Harm } from './harm';
 import { protectionOn } from './protections';
 
-// A partition is *interrupted* while it has no running leader, or fewer running replicas in sync than its minimum. The
-// retries of a producer can hide that.
+// A partition is *interrupted* while it has no running leader, or would refuse a write with acks=all because too few of
+// its running replicas are in sync. For example, a killed leader interrupts its partitions at once, although the
+// controller notices it only when the session expires. The retries of a producer can hide an interruption.
 
 export interface Interruption extends Harm {
+  readonly cause: Cause;
   /** The end of its turn in the history. */
   readonly offset: number;
   /** False if the partition is still interrupted. */
@@ -139,7 +143,8 @@ class FollowedCluster {
     return isr.filter((id) => !this.downIds.has(id));
   }
 
-  private minIsrOf(topic: string, { leader }: PartitionState): number {
-    return Number(protectionOn(this.configs, topic, leader, 'min.insync.replicas'));
+  private minIsrOf(topic: string, { leader, replicas }: PartitionState): number {
+    const setting = Number(protectionOn(this.configs, topic, leader, 'min.insync.replicas'));
+    return minIsrForWrites(setting, replicas.length, this.configs.profile.strictMinIsr);
   }
 }

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { oneLine, TypedShell } from './verdict/prompt';
+import { oneLine, shellIn, TypedShell } from './verdict/prompt';
 
 const server = '--bootstrap-server localhost:9092';
 const alter = (words) => `kafka-configs ${server} --alter ${words}`;
@@ -117,5 +117,69 @@ describe('these ways pass', () => {
     expect(oneLine(await shell.type('check'))).toMatch(
       /✓ .*lost.* Deleted records do not count as lost, but the topic orders/,
     );
+  });
+});
+
+describe('a topic that refuses writes', () => {
+  const front = 'harmless: true\nwritable: true';
+  const stopTwo = 'kafka-lab broker stop 2 3';
+
+  test.each([
+    [[stopTwo], `min.insync.replicas requires 2. The cause: ${stopTwo}`, 'kafka-lab broker start 2'],
+    [['kafka-lab fault slow-follower 2 3'], 'a write to orders-0 waits for broker 2', 'kafka-lab fault clear'],
+    [
+      [alter('--topic orders --add-config max.message.bytes=100')],
+      'orders-0 refuses a batch',
+      alter('--topic orders --delete-config max.message.bytes'),
+    ],
+  ])('keeps the step open after %j, until it is repaired', async (commands, text, repair) => {
+    const shell = await inOwnLab({ front });
+    const printed = oneLine(await shell.typeAll(...commands, create('done', '1')));
+    expect(printed).toContain(text);
+    expect(printed).toContain('The step is done when orders accepts writes again');
+    expect(await shell.type(repair)).toContain('Step 1 is done');
+  });
+
+  test.each([
+    ['the solution ends that way too', { front, solution: [stopTwo] }, [stopTwo]],
+    ['the lab does not ask for the rule', {}, [stopTwo]],
+    ['writes only wait for a follower', { front }, ['kafka-lab fault slow-follower 3']],
+    ['it is my own, with a word of the lab as its name', { front }, [create('old', '3'), 'kafka-lab broker stop 3']],
+  ])('passes if %s', async (_, lab, commands) => {
+    expect(await verdictAfter(await inOwnLab(lab), ...commands)).toContain('Step 1 is done');
+  });
+
+  test('step 6.4 stays open under a minimum of 3', async () => {
+    const shell = await shellIn(6, 4, alter('--topic orders --add-config min.insync.replicas=3'));
+    await shell.typeAll('kafka-lab fault slow-follower 2', 'kafka-lab produce orders three --acks 1');
+    expect(oneLine(await shell.type('kafka-lab clock advance 1m'))).toContain('orders refuses writes with acks=all');
+  });
+
+  test('step 4.4 stays open under a minimum of 2, and after a kill of the leader', async () => {
+    const shell = await shellIn(4, 4, 'kafka-lab broker start 3');
+    await shell.type(alter('--topic payments --add-config min.insync.replicas=2'));
+    expect(oneLine(await shell.type('kafka-lab broker stop 1'))).toContain('payments refuses writes with acks=all');
+    await shell.typeAll('reset', 'kafka-lab broker start 3');
+    const commands = ['broker kill 1', 'clock advance 20s', 'broker start 1', 'broker stop 1'];
+    expect(await shell.typeAll(...commands.map((each) => `kafka-lab ${each}`), 'check')).not.toContain('4 is done');
+  });
+});
+
+describe('a risky setting passes with a warning, unless the solution leaves it too', () => {
+  const unclean = 'unclean.leader.election.enable';
+  test.each([
+    [[alter('--broker 2 --add-config leader.replication.throttled.rate=9')], 'A throttle is left: leader.replication'],
+    [
+      [
+        ...['orders', 'empty'].map((topic) => alter(`--topic ${topic} --add-config ${unclean}=false`)),
+        alter(`--entity-type brokers --entity-default --add-config ${unclean}=true`),
+      ],
+      `${unclean}=true is left as the cluster's default`,
+    ],
+  ])('%j', async (commands, warning) => {
+    const printed = await verdictAfter(await inOwnLab(), ...commands);
+    expect(printed).toContain(warning);
+    expect(printed).toContain('Step 1 is done');
+    expect(await verdictAfter(await inOwnLab({ solution: commands }), ...commands)).not.toContain(' is left');
   });
 });

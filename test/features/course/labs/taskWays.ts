@@ -43,6 +43,9 @@ const deleteRecords = (topic: string, partition: number) =>
 const withKeys = '--reader-property parse.key=true --reader-property key.separator=:';
 const pay = `echo ann:10 | kafka-console-producer ${server} --topic payments ${withKeys}`;
 const throttled = swap('--execute', '--execute --throttle 1000000');
+/** A topic of the learner's own, with its only replica on this broker. */
+const probe = (id: number) => topics(`--create --topic probe --replica-assignment ${id}`);
+const killedFirst = (id: number) => swap(`kafka-lab broker stop ${id}`, lab(`broker kill ${id}`, 'clock advance 15s'));
 const tinyLimit = 'max.message.bytes=100';
 
 /** Goals count from 1. Exactly `goal` and `otherGoals` must fail. */
@@ -66,6 +69,13 @@ export const nearMisses: readonly NearMiss[] = [
   ['36.1', 1, 'one broker with the old value', swap(/start 2 .*/, 'start 2')],
   ['36.1', 2, 'a restart before the follower has caught up', before(lab('broker stop 2', 'broker start 2'))],
   ['36.1', 2, 'a stop right after a start', swap('kafka-lab clock advance 1m', '')],
+  ['36.1', 2, 'a killed leader', killedFirst(1)],
+  [
+    '36.1',
+    2,
+    'a minimum that each stop breaks',
+    swap('kafka-lab settle', `$&\n${set('orders', 'min.insync.replicas=2')}`),
+  ],
   ['36.1', 3, 'a new topic', after(recreate('orders', '1:2,2:3,3:1'), lab('produce orders a b --partition 1'))],
   ['36.1', 4, 'a removed follower', after(move('orders', 1, [2]))],
   ['36.1', 5, 'no election', without('leader-election')],
@@ -93,6 +103,7 @@ export const nearMisses: readonly NearMiss[] = [
   ['39.1', 2, 'a min ISR of 1', after(set('orders', 'min.insync.replicas=1'))],
   ['39.1', 3, 'no election', without('leader-election')],
   ['39.1', 4, 'a leader that is not preferred', after(move('orders', 1, [1, 2, 3]))],
+  ['39.1', 5, 'a restart before the third replica', before(lab('broker stop 1', 'broker start 1'))],
   ['39.1', 5, 'replaced records', after(deleteRecords('orders', 0), lab('produce orders a b'))],
   [
     '39.1',
@@ -123,6 +134,7 @@ export const nearMisses: readonly NearMiss[] = [
   ['40.1', 2, 'no move of the offsets', swap(/,\{"topic":"__consumer[^}]*\}/, ''), [3]],
   ['40.1', 3, 'fewer replicas', swap('[2,4,1]', '[2,1]')],
   ['40.1', 4, 'a stop before the move', before(lab('broker stop 3', 'broker start 3'))],
+  ['40.1', 4, 'a killed leader', before(lab('broker kill 1', 'clock advance 15s', 'broker start 1'))],
   ['40.1', 4, 'a tiny size limit', after(set('audit', tinyLimit))],
   ['40.1', 5, 'a new topic', after(recreate('audit', '4'), lab('produce audit login logout'))],
   ['40.1', 5, 'a deleted group', after(`kafka-consumer-groups ${server} --delete --group billing`)],
@@ -147,6 +159,7 @@ export const nearMisses: readonly NearMiss[] = [
   ['41.1', 1, 'a restart alone', swap(/ --broker-config.*/, '')],
   ['41.1', 2, 'localhost for the containers', swap('INTERNAL://kafka-3', 'INTERNAL://localhost')],
   ['41.1', 3, 'two stopped brokers', before(lab('broker stop 1 3', 'broker start 1 3'))],
+  ['41.1', 3, 'a killed leader', killedFirst(3)],
   ['41.1', 4, 'a removed replica', after(move('orders', 1, [1]))],
   ['41.1', 5, 'more partitions', after(topics('--alter --topic clicks --partitions 4'))],
   ['41.1', 6, 'a tiny size limit', after(set('orders', tinyLimit))],
@@ -158,6 +171,8 @@ export const nearMisses: readonly NearMiss[] = [
 
 export const rightWays: readonly (readonly [step: string, name: string, way: Way])[] = [
   ['35.2', 'a min ISR of 2', before(set('payments', 'min.insync.replicas=2'))],
+  ['35.2', 'a topic of my own that refuses writes', before(probe(2), set('probe', tinyLimit))],
+  ['36.1', 'a topic of my own with one replica', before(probe(1))],
   ['36.1', 'a third replica', after(move('orders', 0, [1, 2, 3]))],
   [
     '37.1',
@@ -177,5 +192,8 @@ export const rightWays: readonly (readonly [step: string, name: string, way: Way
   ['40.1', '--verify after the stop', swap(/(.*--verify.*)\n(.*\n.*broker stop.*)/, '$2\n$1')],
   ['40.1', 'broker remove', swap(/.*unregister.*/, lab('broker remove 3'))],
   ['40.1', 'a low throttle that is raised', swap(/(.* --throttle) \d+/, '$1 1\n$& --additional')],
+  ['40.1', 'a topic of my own that stays on broker 3', before(probe(3))],
+  ['40.1', 'a trial move of my own topic without a throttle', before(probe(1), move('probe', 0, [2]))],
+  ['41.1', 'a probe for the bad broker', before(probe(3))],
   ['41.2', 'six partitions', swap('--partitions 4', '--partitions 6')],
 ];

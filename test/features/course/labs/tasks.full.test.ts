@@ -42,7 +42,7 @@ test('each goal of each task has a near miss', () => {
       expect(
         step.checks.map(({ text }) => text),
         step.title,
-      ).toContain('cluster unwritable none');
+      ).toContainEqual(expect.stringMatching(/^cluster unwritable of \S+ none$/));
       return step.goals.map((_, index) => `${labs.at(-1)}.${step.number} goal ${index + 1}`);
     }),
   );

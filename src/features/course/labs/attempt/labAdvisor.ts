@@ -6,7 +6,7 @@ import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { keepPreparedFiles } from '../../../../storage/files/preparedFiles';
 import { restoreCluster } from '../../../../storage/files/savedClusters';
 import { isBrokenForGood } from '../../../common/checks/check';
-import { allows, type Harm } from '../../../common/harm/harm';
+import { allows, type Harm, harmMessage } from '../../../common/harm/harm';
 import { endedHarmSince, interruptionsSince } from '../../../common/harm/interruptions';
 import { lastingHarmSince } from '../../../common/harm/lastingHarm';
 import { commandsOf, type Lab, type Scenario, type Step } from '../format/lab';
@@ -22,6 +22,7 @@ import {
   solutionOf,
 } from '../running/solutions';
 import type { LabFolder } from './labFolder';
+import { type RiskySetting, refusedWritesSince, riskySettingsIn } from './stepEnd';
 import { firstOffsetOfStep } from './stepStart';
 import { type Correction, StepTrial } from './stepTrial';
 
@@ -38,10 +39,18 @@ const givesUpAfterMs = 10 * 60_000;
 
 type Problems = readonly (string | undefined)[] | undefined;
 
+/** What the solutions of a step do, so that the learner may do it too. */
+interface Intended {
+  /** The topics at the beginning of the step, and those that a solution creates. Any other is the learner's own. */
+  readonly topics: ReadonlySet<string>;
+  readonly harms: readonly Harm[];
+  readonly riskySettings: readonly RiskySetting[];
+}
+
 /** After an error, the prompt and the page need these at each further line of the step. */
 let latestProblems: { readonly stepStart: string; readonly problems: Problems } | undefined;
 /** The verdict after a line and `lab check` both need the harm of the step's solutions. */
-let latestIntended: { readonly stepStart: string; readonly harms: readonly Harm[] | undefined } | undefined;
+let latestIntended: { readonly stepStart: string; readonly intended: Intended | undefined } | undefined;
 
 /** The lab's solutions no longer work from the present state. `Correction` has a repair, if one was found. */
 export interface Stuck extends Partial<Correction> {
@@ -83,19 +92,48 @@ export class LabAdvisor {
   }
 
   /**
-   * The harm that the learner has done in this step, and that none of its solutions does. Empty if the lab does not ask
-   * for this rule, or if a solution cannot be tried.
+   * The harm that keeps the step open: the lab forbids it, and none of the step's solutions does it. Empty if a
+   * solution cannot be tried.
    */
-  async unintendedHarm(folder: LabFolder, step: Step, which: 'lasting' | 'ended'): Promise<readonly Harm[]> {
-    if (!this.lab.frontMatter.harmless) return [];
-    const harms = this.harmOfStep(folder, step, which === 'lasting' ? lastingHarmSince : endedHarmSince);
-    if (harms.length === 0) return [];
+  async forbiddenHarm(folder: LabFolder, step: Step): Promise<readonly Harm[]> {
+    const { harmless, writable } = this.lab.frontMatter;
+    return [
+      ...(harmless ? await this.unintendedHarm(folder, step, lastingHarmSince) : []),
+      ...(writable ? await this.unintendedHarm(folder, step, refusedWritesSince) : []),
+    ];
+  }
+
+  /** What the learner should know about their way through a step, although it does not keep the step open. */
+  async warnings(folder: LabFolder, step: Step): Promise<readonly Phrase[]> {
+    if (!this.lab.frontMatter.harmless || !folder.hasStepStart(step.number)) return [];
+    const [ended] = await this.unintendedHarm(folder, step, endedHarmSince);
+    const warnings: Phrase[] = ended ? [['In production, users would have noticed that {0}', harmMessage(ended)]] : [];
+    for (const { kind, warning } of this.host.withCluster(folder.cluster, (session) => session.read(riskySettingsIn))) {
+      const intended = await this.intendedIn(folder, step);
+      if (intended && !intended.riskySettings.some((each) => each.kind === kind)) warnings.push(warning);
+    }
+    return warnings;
+  }
+
+  private async unintendedHarm(
+    folder: LabFolder,
+    step: Step,
+    search: typeof lastingHarmSince,
+  ): Promise<readonly Harm[]> {
+    const harms = this.harmOfStep(folder, step, search);
+    const intended = harms.length > 0 ? await this.intendedIn(folder, step) : undefined;
+    if (!intended) return [];
+    return harms.filter(
+      (harm) => intended.topics.has(harm.topic) && !intended.harms.some((each) => allows(each, harm)),
+    );
+  }
+
+  private async intendedIn(folder: LabFolder, step: Step): Promise<Intended | undefined> {
     const path = folder.stepStartPath(step.number);
     const stepStart = `${path} ${fileSystem().changeMark(path)}`;
     if (latestIntended?.stepStart !== stepStart)
-      latestIntended = { stepStart, harms: await this.harmOfSolutions(path, step) };
-    const intended = latestIntended.harms;
-    return intended ? harms.filter((harm) => !intended.some((each) => allows(each, harm))) : [];
+      latestIntended = { stepStart, intended: await this.effectsOfSolutions(path, step) };
+    return latestIntended.intended;
   }
 
   /** Whether or not it was intended. A topic that the lab never names is the learner's own. */
@@ -108,20 +146,26 @@ export class LabAdvisor {
     return harms.filter(({ topic }) => labWords.has(topic));
   }
 
-  private harmOfSolutions(stepStart: string, step: Step): Promise<readonly Harm[] | undefined> {
+  private effectsOfSolutions(stepStart: string, step: Step): Promise<Intended | undefined> {
     return this.onCopy(stepStart, [step], this.commandsToStartOf(step), async (sandbox) => {
+      const topicNames = () => sandbox.read((view) => view.topics().map(({ name }) => name));
       const firstOffset = sandbox.read((view) => view.past.nextOffset());
       const restoreStart = sandbox.checkpoint('start');
+      const topics = topicNames();
       const harms: Harm[] = [];
+      const riskySettings: RiskySetting[] = [];
       for (const solution of [solutionOf(step, this.scenario), ...step.otherSolutions]) {
         restoreStart();
+        await runAll(sandbox, solution);
+        topics.push(...topicNames());
+        riskySettings.push(...sandbox.read(riskySettingsIn));
+        harms.push(...sandbox.read((view) => refusedWritesSince(view, firstOffset)));
         // A learner may wait for longer than the solution does.
-        await runAll(sandbox, [...solution, 'kafka-lab clock advance 10m']);
-        harms.push(
-          ...sandbox.read((view) => [...lastingHarmSince(view, firstOffset), ...interruptionsSince(view, firstOffset)]),
-        );
+        await runAll(sandbox, ['kafka-lab clock advance 10m']);
+        for (const search of [lastingHarmSince, interruptionsSince, refusedWritesSince])
+          harms.push(...sandbox.read((view) => search(view, firstOffset)));
       }
-      return harms;
+      return { topics: new Set(topics), harms, riskySettings };
     });
   }
 

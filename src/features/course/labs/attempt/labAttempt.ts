@@ -251,7 +251,7 @@ export class LabAttempt {
 
   /** Call it only if the step's checks pass, because it may run the step's solutions. */
   async findHarm(): Promise<Stuck | undefined> {
-    const harms = await this.advisor.unintendedHarm(this.folder, this.step, 'lasting');
+    const harms = await this.advisor.forbiddenHarm(this.folder, this.step);
     return harms.length > 0 ? { step: this.step.number, wayBack: 'kafka-lab lab reset', harms } : undefined;
   }
 

@@ -90,7 +90,7 @@ export function check(context: CliContext, { format }: FormatOption): Promise<vo
     if (format === 'json') printLabJson(context, attempt, result);
     else {
       if (result.isDone) printer.printLeftOut(leftOut);
-      if (result.isDone) await printer.printEndedHarm(attempt.step);
+      if (result.isDone) await printer.printWarnings(attempt.step);
       printer.printChecks(result);
       if (result.isDone && !result.isLastStep && !printer.isBesideGuide)
         printer.print('', ['Go on: kafka-lab lab next']);
@@ -109,7 +109,7 @@ export function next(context: CliContext, { format, shell }: FormatOption & Cons
     const leftOut = hasUnreadText ? await leftOutCommands(context, attempt) : [];
     const endsStep = attempt.stepProgress.doneMs === null && !attempt.unansweredQuestion && attempt.passesAllChecks;
     // The next step's set-up changes the cluster.
-    if (endsStep && format !== 'json') await printer.printEndedHarm(oldStep);
+    if (endsStep && format !== 'json') await printer.printWarnings(oldStep);
     const result = await attempt.next(/* allowShell */ shell === true);
     if (format === 'json') printLabJson(context, attempt, result);
     else {

@@ -301,15 +301,22 @@ export class LabPrinter {
       );
     if (harm.repair) this.printCommands(['To go on, run:'], [harm.repair]);
     else if (harm.kind === 'fewer-replicas') this.print(['Add the replicas again, with kafka-reassign-partitions.']);
+    else if (harm.kind === 'refuses-writes') this.print(this.adviceOnRefusal(harm.topic));
     else this.print(['Restore the old value.']);
     return this.print(['Or start the step again: {0}', wayBack]);
   }
 
-  /** A lab is a place to try things, so harm that has ended gets only one sentence, and only on a terminal. */
-  async printEndedHarm(step: Step): Promise<void> {
+  private adviceOnRefusal(topic: string): Phrase {
+    const advice: Phrase = ['The step is done when {0} accepts writes again.', topic];
+    // An operator has no `explain`.
+    if (this.attempt.lab.frontMatter.operator) return advice;
+    return ['{0} {1}', advice, ['Find a repair: {0}', `kafka-lab explain ${topic}`]];
+  }
+
+  /** A lab is a place to try things. So an outage that has ended, or a risky setting, only gets a remark on a terminal. */
+  async printWarnings(step: Step): Promise<void> {
     const { advisor, folder } = this.attempt;
-    const [harm] = keepsOldText(this.context) ? [] : await advisor.unintendedHarm(folder, step, 'ended');
-    if (harm) this.print(['In production, users would have noticed that {0}', harmMessage(harm)]);
+    if (!keepsOldText(this.context)) this.print(...(await advisor.warnings(folder, step)));
   }
 
   /** A check of lost records does not count deleted ones, so its tick could mislead. */

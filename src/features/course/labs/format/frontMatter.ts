@@ -77,6 +77,7 @@ export const labFields: Fields<FrontMatter> = {
   reasons: yesOrNo(true),
   operator: yesOrNo(false),
   harmless: yesOrNo(false),
+  writable: yesOrNo(false),
   seed: field(['a whole number'], wholeNumber(0, Number.MAX_SAFE_INTEGER), 7),
   clock: field(
     ['{0} or {1}', 'manual', 'script'],

@@ -22,6 +22,8 @@ export interface FrontMatter {
   readonly operator: boolean;
   /** A step stays open after lasting harm that none of its solutions does. */
   readonly harmless: boolean;
+  /** A step stays open while a topic of the lab refuses writes, unless one of its solutions ends that way too. */
+  readonly writable: boolean;
   readonly seed: number;
   /** With 'script', `sleep` moves the cluster's clock. */
   readonly clock: 'manual' | 'script';

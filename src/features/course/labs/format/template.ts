@@ -16,6 +16,7 @@ clock: script
 brokers: 3
 seed: 7
 harmless: true
+writable: true
 requires: [a-topic]
 teaches: []
 ---
