@@ -28,7 +28,7 @@ export function byLearner({ results, replayed, practice }: ClassWork): readonly 
   return [...names].sort(compareTexts).map((name) => {
     const isOwn = (work: { readonly name: string }) => work.name === name;
     const labs = bestOfEach(results.filter(isOwn), compareLabs);
-    const graded = bestOfEach(replayed.filter(isOwn), (one, other) => one.score - other.score);
+    const graded = bestReplayed(replayed.filter(isOwn));
     const drills = graded.filter(({ kind }) => kind === 'drill').flatMap((each) => each.drills);
     return {
       name,
@@ -43,16 +43,16 @@ export function byLearner({ results, replayed, practice }: ClassWork): readonly 
   });
 }
 
-/** Each learner's best result in each lab, exam and drill. */
-export function bestAttempts({ results, replayed }: ClassWork): Omit<ClassWork, 'practice'> {
-  return {
-    // A wrong answer and a skipped step change no score. So of two equal results, the longer one is the later one.
-    results: bestOfEach(
-      results,
-      (one, other) => compareLabs(one, other) || one.stepsBegun - other.stepsBegun || one.answers - other.answers,
-    ),
-    replayed: bestOfEach(replayed, (one, other) => one.score - other.score),
-  };
+/** The better of two hand-ins of one run of a lab. */
+export function bestOfRun(one: HandInResult, other: HandInResult): HandInResult {
+  // A wrong answer and a skipped step change no score. So of two equal results, the longer one is the later one.
+  const order = compareLabs(one, other) || one.stepsBegun - other.stepsBegun || one.answers - other.answers;
+  return order > 0 ? one : other;
+}
+
+/** Each learner's best result in each exam and drill. */
+export function bestReplayed(replayed: readonly ReplayedResult[]): readonly ReplayedResult[] {
+  return bestOfEach(replayed, (one, other) => one.score - other.score);
 }
 
 /** Of two equal results, the one with more help is the later one. */

@@ -8,6 +8,7 @@ import { learnerLegend } from './learnerColumns';
 import { canHaveMisses, type Miss, missesOf, missesTitle, missHeading, nothingMissed, repeatLine } from './misses';
 import { oneLine, questionPlace, questionText, resultTexts, rightAnswerLine, shareOf } from './questionReport';
 import type { HandedInWork } from './readClass';
+import { namesakeWarning } from './runs';
 import { learnerTable, replayedScoreTable, scoreTable, type Table } from './tables';
 import type { View } from './textReport';
 
@@ -76,12 +77,16 @@ class ReportPage {
   }
 
   sections(by: View): readonly string[] {
-    if (by === 'question') return this.answers();
-    if (by !== undefined) return this.learners();
+    const message = namesakeWarning(this.work);
+    const warning = message ? [this.paragraph(message, 'wrong')] : [];
+    if (by === 'question') return [...warning, ...this.answers()];
+    if (by !== undefined) return [...warning, ...this.learners()];
     if (!canHaveMisses(this.work)) return [...this.learners(), ...this.scores()];
+    const pointer: Phrase = ['The same name may be two people. See "Results by learner".'];
     return [
+      ...(message ? [this.paragraph(pointer, 'wrong')] : []),
       ...this.misses(),
-      ...this.folded(['Results by learner'], [...this.learners(), ...this.scores()]),
+      ...this.folded(['Results by learner'], [...warning, ...this.learners(), ...this.scores()]),
       ...this.folded(['All answers, with names'], this.answers()),
     ];
   }

@@ -5,12 +5,13 @@ import { hadHelp } from '../attempt/score';
 import { textOf } from '../commands/labJson';
 import { byQuestion, type LearnerAnswer, type QuestionResult } from '../handIns/classAnswers';
 import type { HandIn } from '../handIns/handIn';
-import { bestAttempts } from '../handIns/learners';
+import { bestReplayed } from '../handIns/learners';
 import { examPrefix } from '../handIns/replayedResult';
 import { solutionOf } from '../running/solutions';
 import type { AnswerKey } from './answerKey';
 import { oneLine, questionText, rightAnswerLine } from './questionReport';
 import type { HandedInWork } from './readClass';
+import { runsOf } from './runs';
 
 /** A question or a step that learners missed. */
 export interface Miss {
@@ -39,9 +40,10 @@ export function canHaveMisses({ results, replayed }: HandedInWork): boolean {
   return results.length > 0 || replayed.some(({ questions }) => questions.length > 0);
 }
 
-/** Those that most learners missed come first. Work that was handed in twice counts once. */
+/** Those that most learners missed come first. Each run of a lab counts once, however often it was handed in. */
 export function missesOf(work: HandedInWork, key: AnswerKey): readonly Miss[] {
-  const { results, replayed } = bestAttempts(work);
+  const results = runsOf(work);
+  const replayed = bestReplayed(work.replayed);
   const handIns = results.map((result) => work.handIns.get(result)!);
   const questions = byQuestion([...results, ...replayed]).map((question) => missOfQuestion(question, key));
   return [...questions, ...missesOfSteps(handIns, key)]

@@ -6,6 +6,7 @@ import { currentHost } from '../../../../host/host';
 import { absolutePath } from '../../../../host/process/commandState';
 import { writeOutput } from '../../../common/command/arguments/outputFile';
 import { CheckFailed, type CliContext, CliRefusal } from '../../../common/command/context';
+import { printHintLine } from '../../../common/command/hints/hint';
 import { localized, userLanguage, userTranslator } from '../../../common/command/language';
 import { keepsOldText } from '../../../common/command/oldReleases/oldText';
 import { heightOf, showPages } from '../commands/pages';
@@ -16,6 +17,7 @@ import { AnswerKey } from './answerKey';
 import { htmlMarker, htmlReport } from './htmlReport';
 import { questionRows } from './questionReport';
 import { type HandedInWork, readClass } from './readClass';
+import { namesakeWarning } from './runs';
 import { csvTable, learnerCsvTable } from './tables';
 import { plainLines, screenParts, type View } from './textReport';
 
@@ -62,6 +64,8 @@ export async function report(
   else if (format === 'json') give(context, jsonText(work, by), out);
   else if (out === undefined) context.print(csvLines(work, by).join('\n'));
   else give(context, `${byteOrderMark}${csvLines(work, by).join('\r\n')}\r\n`, out);
+  const warning = isOnScreen ? undefined : namesakeWarning(work);
+  if (warning) printHintLine(context.streams, escapeControls(localized(context, warning)));
   if (work.hasUnreadable) throw new CheckFailed();
 }
 

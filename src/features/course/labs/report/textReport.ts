@@ -8,6 +8,7 @@ import { learnerLegend } from './learnerColumns';
 import { canHaveMisses, type Miss, missesOf, missesTitle, missHeading, nothingMissed, repeatLine } from './misses';
 import { indented, questionLines, type TextStyle } from './questionReport';
 import type { HandedInWork } from './readClass';
+import { namesakeWarning } from './runs';
 import { labTable, learnerTable, replayedScoreTable, replayedTable, scoreTable, type Table } from './tables';
 
 /** What `--by` selects. Without it, a report has all results. */
@@ -31,6 +32,19 @@ export function plainLines(style: TextStyle, work: ClassWork, by: View): readonl
 
 /** The text for a terminal, in parts that begin on a new screen if the whole text does not fit one. */
 export function screenParts(
+  style: TextStyle,
+  rows: number,
+  work: HandedInWork,
+  key: AnswerKey,
+  by: View,
+): readonly (readonly string[])[] {
+  const warning = namesakeWarning(work);
+  const top = warning ? [...indented(style, '', warning).map((line) => style.paint.warning(line)), ''] : [];
+  const [first = [], ...rest] = viewParts(style, rows - top.length, work, key, by);
+  return [[...top, ...first], ...rest];
+}
+
+function viewParts(
   style: TextStyle,
   rows: number,
   work: HandedInWork,

@@ -110,3 +110,27 @@ test("--format decides a file's content, or else its name does, and only a repor
   }
   expect((await user.run('kafka-lab lab report . --out kim.json')).stderr).toContain('was not written by this command');
 });
+
+test('one name with two runs of a lab has the misses of both, and a warning', async () => {
+  const shell = await TypedShell.open();
+  const handIn = (file: string) => `hand-in --name kim --out ${file}.json`;
+  await shell.typeAll(...lab('start 2', handIn('a1'), 'answer 3', handIn('a2')));
+  const ofOneRun = oneLine(await shell.type('kafka-lab lab report .'));
+  expect(ofOneRun).toMatch(/^What most learners missed 1 of 1 missed lab 2, the question in step 1 /);
+
+  // Two learners who import one export have the same start.
+  const other = JSON.parse(readFileSync(pathIn(shell, 'a2.json'), 'utf8'));
+  other.data.progress.steps[1].answers[0].text = 'Another answer';
+  writeFileSync(join(shell.folder, 'copy.json'), JSON.stringify(other));
+  expect(oneLine(await shell.type('kafka-lab lab report a2.json ../copy.json'))).toContain('may be two people: kim');
+
+  await shell.typeAll(...lab('start 2 --again', 'answer 1', handIn('b')));
+  expect(oneLine(await shell.type('kafka-lab lab report .'))).toMatch(/may be two people: kim .* 1 of 2 missed lab 2/);
+  const csv = await shell.type('kafka-lab lab report . --by person --format csv');
+  expect(csv.match(/^kim,/gm)).toHaveLength(1);
+  await shell.type('kafka-lab lab report . --out class.html');
+  const [forProjector, folded] = readFileSync(pathIn(shell, 'class.html'), 'utf8').split(/<details(.*)/s);
+  expect(forProjector).toContain('The same name may be two people');
+  expect(forProjector).not.toContain('kim');
+  expect(folded).toContain('may be two people: kim');
+});
