@@ -109,6 +109,7 @@ describe.skipIf(!browserPath)('the page', () => {
     const { terminal, page } = visitor;
     await terminal.run('kafka-lab lab start 45 && kafka-lab lab goto 5');
     await visitor.waitForText(page.locator('.cluster-picture'), 'a real cluster has none');
+    await page.locator('.site-picture-pane').waitFor({ state: 'hidden' });
     await terminal.run('kafka-server-stop --node-id=2; kafka-server-start -daemon broker-2.properties; sleep 60');
     expect(await terminal.run('tail -n 1 logs/broker-2/server.log')).toContain('Invalid value 7d');
     expect(await terminal.run('kafka-server-stop --node-id=3')).toContain('came too early');

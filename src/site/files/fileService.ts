@@ -3,6 +3,7 @@ import type { Result } from '../../base/result';
 import { type Phrase, PhraseError } from '../../base/text/phrase';
 import { rewrittenText } from '../../base/text/rewrittenText';
 import { decodedText, encodingMessage, isUnicodeText } from '../../base/text/textEncoding';
+import { unlessFailed } from '../../base/unlessFailed';
 import { activityIn, currentActivity } from '../../features/common/activity/current';
 import { homeFolder } from '../../host/browser/browserHost';
 import { withFileErrors } from '../../host/files/fileErrors';
@@ -40,12 +41,20 @@ type Answer<T> = Promise<Result<T, Phrase>>;
 
 /** The engine's service `files`. */
 export class FileService {
-  /** The files below the user's folder, newest first. Hidden files, such as the clusters, are left out. */
+  /** The files below the user's folder, newest first. The only hidden folder that counts is the active lab's own. */
   list(place: Place): Answer<readonly UserFile[]> {
-    return asCommand(place, () =>
-      visibleFilesIn(homeFolder)
-        .map(userFile)
-        .sort((one, other) => other.changedMs - one.changedMs),
+    return asCommand(place, () => {
+      const { ownFolder } = currentActivity();
+      const ofLab = ownFolder === undefined || isListed(ownFolder) ? [] : filesDirectlyIn(ownFolder);
+      return newestFirst([...visibleFilesIn(homeFolder), ...ofLab]);
+    });
+  }
+
+  /** The file that was written last, also if the terminal is in a folder that `list` leaves out. */
+  newest(place: Place): Answer<UserFile | undefined> {
+    return asCommand(
+      place,
+      () => newestFirst([...visibleFilesIn(homeFolder), ...filesDirectlyIn(currentCommand().folder)])[0],
     );
   }
 
@@ -139,12 +148,23 @@ function visibleFilesIn(folder: string): readonly string[] {
   return paths;
 }
 
+function filesDirectlyIn(folder: string): readonly string[] {
+  const names = unlessFailed(() => fileSystem().list(folder)) ?? [];
+  const paths = names.filter((name) => !name.startsWith('.')).map((name) => join(folder, name));
+  return paths.filter((path) => fileSystem().entryIfExists(path)?.isFile());
+}
+
+function newestFirst(paths: readonly string[]): readonly UserFile[] {
+  return paths.map(userFile).sort((one, other) => other.changedMs - one.changedMs);
+}
+
 function userFile(path: string): UserFile {
   const { size, mtimeMs } = fileSystem().status(path);
   const name = basename(path);
   // A command would read a name with a hyphen at its beginning as an option.
   const argument = path === absolutePath(name) && !name.startsWith('-') ? name : path;
-  return { path, name: path.slice(homeFolder.length + 1), argument, size, changedMs: mtimeMs, kind: fileKindOf(path) };
+  const shownName = path.startsWith(`${homeFolder}/`) ? path.slice(homeFolder.length + 1) : path;
+  return { path, name: shownName, argument, size, changedMs: mtimeMs, kind: fileKindOf(path) };
 }
 
 function newSnapshotName(clusterPath: string): string {

@@ -71,8 +71,8 @@ export function announceWrittenFiles(): void {
     const sinceMs = lastEndMs;
     lastEndMs = Date.now();
     if (!writesResult.test(line)) return;
-    const files = await engine().files.list(activePlace.value);
-    const file = files.ok ? files.value[0] : undefined;
+    const newest = await engine().files.newest(activePlace.value);
+    const file = newest.ok ? newest.value : undefined;
     if (!file || file.changedMs <= Math.max(sinceMs, lastAddedMs)) return;
     const download = () => {
       removeNotice(noticeId);

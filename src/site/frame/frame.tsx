@@ -47,6 +47,8 @@ export function Frame() {
     // The summary of a round needs the whole of a narrow window.
     return () => setView('terminal');
   }, [isPractising]);
+  const isLabWithoutPicture = lesson?.ok === true && lesson.value.kind === 'lab' && lesson.value.isPictureClosed;
+  const isLabWithPicture = kind === 'lab' && !isLabWithoutPicture;
   const focusGuide = () => {
     setView('guide');
     // A narrow window must show the guide first.
@@ -85,8 +87,8 @@ export function Frame() {
         class="site-panes"
         data-view={view}
         data-large={kind === 'lab' ? large : undefined}
-        data-no-picture={kind === 'drill' || isPractising}
-        data-needs-picture={!hasKeyboard && (isCounting || isStory || kind === 'lab' || kind === 'finishedDrill')}
+        data-no-picture={kind === 'drill' || isPractising || isLabWithoutPicture}
+        data-needs-picture={!hasKeyboard && (isCounting || isStory || isLabWithPicture || kind === 'finishedDrill')}
         style={{
           '--upper-share': `${upperPercent}fr`,
           '--lower-share': `${100 - upperPercent}fr`,

@@ -31,6 +31,7 @@ export async function labLesson(attempt: LabAttempt): Promise<LabLesson> {
     title: visibleText(lab.frontMatter.title),
     subject: lab.frontMatter.subject,
     needsInstalledTool: needsInstalledTool(folder.markdownPath),
+    isPictureClosed: lab.frontMatter.operator,
     intro: shownParts(attempt, lab.intro),
     steps: lab.steps.map(({ number }) => ({ number, isDone: isDone(number) })),
     recap: previous && isDone(previous.number) ? shownParts(attempt, previous.shownWhenDone) : [],

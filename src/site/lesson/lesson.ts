@@ -55,6 +55,7 @@ export interface LabLesson {
   readonly title: string;
   readonly subject: LabSubject | undefined;
   readonly needsInstalledTool: boolean;
+  readonly isPictureClosed: boolean;
   readonly intro: readonly ShownPart[];
   readonly steps: readonly { readonly number: number; readonly isDone: boolean }[];
   /** The text after the previous step, if that step is done. */

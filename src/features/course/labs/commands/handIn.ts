@@ -4,9 +4,9 @@ import { withFileErrors } from '../../../../host/files/fileErrors';
 import { replaceText } from '../../../../host/files/wholeText';
 import { currentHost } from '../../../../host/host';
 import { join } from '../../../../host/paths';
-import { absolutePath, currentCommand } from '../../../../host/process/commandState';
+import { absolutePath } from '../../../../host/process/commandState';
 import { isLabId, startedLabIds } from '../../../../storage/locations/clusterPaths';
-import { currentActivity } from '../../../common/activity/current';
+import { isInLabFolder, startFolder } from '../../../common/activity/startFolder';
 import { writeOutput } from '../../../common/command/arguments/outputFile';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { printHintLine } from '../../../common/command/hints/hint';
@@ -86,7 +86,7 @@ export function labHandIn(attempt: LabAttempt, name: string): HandIn {
 }
 
 /**
- * Writes a hand-in, by default into NAME-SUBJECT.json.
+ * Writes a hand-in, by default into NAME-SUBJECT.json in the folder where the learner started.
  * @returns the file's path
  * @throws CliRefusal if the file cannot be written
  */
@@ -97,12 +97,13 @@ export function writeHandIn(
   subject: string,
   out?: string,
 ): string {
-  const file = out ?? `${data.name.replace(/[^\p{L}\p{N}]+/gu, '-')}-${subject}.json`;
+  const name = `${data.name.replace(/[^\p{L}\p{N}]+/gu, '-')}-${subject}.json`;
+  const isAway = isInLabFolder();
+  const file = out ?? (isAway ? join(startFolder(), name) : name);
   const lines: string[] = [];
   printEnvelope((line) => lines.push(line), kind, data);
   // An existing file is replaced only if it contains this marker.
   const marker = `"kind": "${kind}"`;
   writeOutput(context, file, `${lines.join('\n')}\n`, marker);
-  // Our prompt has gone into that folder by itself, so the learner would not find the file later.
-  return currentActivity().ownFolder === currentCommand().folder ? absolutePath(file) : file;
+  return isAway ? absolutePath(file) : file;
 }
