@@ -618,7 +618,7 @@ test("only replaceUserFile replaces a user's file", () => {
     ...below('features/common', 'commandsOnPath/programEnvironment'),
     ...below('features/course', 'exams/sitting practice/round/practiceFile practice/round/skippedOffers'),
     ...below('features/course/drills', 'playing/runningDrill scoring/replay scoring/results'),
-    ...below('features/course/labs', 'attempt/damagedFiles attempt/labFolder attempt/operatorFiles commands/handIn'),
+    ...below('features/course/labs', 'attempt/damagedFiles attempt/labFolder operator/savedFiles commands/handIn'),
     ...below('features/course/labs', 'real/kafkaHome running/sandbox'),
     ...below('features/operations', 'docker/copy servers/brokerLogs servers/markedDirs'),
     ...below('features/waysIn', 'serve/servedPorts'),

@@ -38,6 +38,8 @@ export type FailedStart = StartFailure & {
   readonly nodeId: number;
   /** Set if the process had a user's file. The cluster may have no node with its id, or one with other settings. */
   readonly attempt?: NodeDescription;
+  /** Set in an operator's folder: the broker whose log gets the lines, and the file as it was typed. */
+  readonly machine?: { readonly brokerId: number; readonly file: string };
 };
 
 /** A client has asked for leader elections, and some of them were impossible or unnecessary. */

@@ -11,7 +11,8 @@ import { LoggedNode, NodeMemory } from './state';
 
 /** Logs a process that exits during its start. Then restores the node, which may have another running process. */
 export function logFailedStart(cluster: LoggedCluster, failure: FailedStart): void {
-  const node = failure.attempt ? attemptedNode(cluster, failure.attempt) : cluster.nodes.get(failure.nodeId);
+  const { attempt, machine, nodeId } = failure;
+  const node = attempt ? attemptedNode(cluster, attempt, machine?.brokerId ?? attempt.id) : cluster.nodes.get(nodeId);
   if (!node) return;
   const { process, processMemory, zooKeeperSessionId } = node;
   Object.assign(node, { process: 'running', processMemory: new NodeMemory() });
@@ -29,9 +30,14 @@ export function logFailedStart(cluster: LoggedCluster, failure: FailedStart): vo
 }
 
 /** A process that was started with a user's file. It does not become a node of the cluster. */
-function attemptedNode({ reader, nodes, view }: LoggedCluster, attempt: NodeDescription): LoggedNode {
+function attemptedNode(
+  { reader, nodes, view }: LoggedCluster,
+  attempt: NodeDescription,
+  logOwnerId: number,
+): LoggedNode {
   const { id, role, host, port, rack } = attempt;
-  const node = new LoggedNode(id, role, host, port, rack, reader.includesNode(id) && !reader.omitsOtherProcesses);
+  const isLogWanted = reader.includesNode(logOwnerId) && !reader.omitsOtherProcesses;
+  const node = new LoggedNode(id, role, host, port, rack, isLogWanted, logOwnerId);
   node.configure(attempt, view.profile);
   node.zooKeeperSessionId = nodes.get(id)?.zooKeeperSessionId ?? '';
   return node;

@@ -167,7 +167,7 @@ export class LoggedCluster {
       if (!template.appliesTo(values)) continue;
       const { file, level, logger } = template;
       const [message, exception] = [template.message(values), template.exception(values)];
-      this.reader.onLine({ timeMs: this.nowMs, node: node.id, file, level, logger, message, exception });
+      this.reader.onLine({ timeMs: this.nowMs, node: node.logOwnerId, file, level, logger, message, exception });
     }
   }
 

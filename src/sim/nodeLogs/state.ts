@@ -141,6 +141,8 @@ export class LoggedNode {
     public port: number,
     public rack: string | null,
     readonly isLogWanted: boolean,
+    /** The node whose log gets the lines. A process with a wrong file writes to the log of its machine. */
+    readonly logOwnerId: number = id,
   ) {}
 
   configure(

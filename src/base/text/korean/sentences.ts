@@ -27,6 +27,7 @@ import { learnSentences } from './learn';
 import { lintSentences } from './lint';
 import { metricSentences } from './metrics';
 import { nodeSentences } from './nodes';
+import { operatorSentences } from './operator';
 import { pageSentences } from './page';
 import { practiceSentences } from './practice';
 import { practiceVerdictSentences } from './practiceVerdict';
@@ -83,6 +84,7 @@ export const korean = {
   ...statusSentences,
   ...recordSentences,
   ...pageSentences,
+  ...operatorSentences,
   ...metricSentences,
   ...rehearsalSentences,
   ...toleranceSentences,

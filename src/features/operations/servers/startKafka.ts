@@ -27,6 +27,7 @@ import { printHintLine, showsHints } from '../../common/command/hints/hint';
 import { localized } from '../../common/command/language';
 import { readerOf } from '../../views/logs';
 import { waitForOtherServer, waitTimeoutMs } from './awaitedServer';
+import { machineOfStart } from './brokerLogs';
 import { keepEarlyBroker } from './earlyBrokers';
 import { switchCluster } from './replaceCluster';
 import { pollMs, printHint, refuse, type ScriptContext } from './scriptContext';
@@ -51,15 +52,18 @@ export async function startKafka(script: ScriptContext, start: KafkaStart): Prom
   const before = session.read((view) => view.past.lastOffset());
   const { node, refusal } = startProcess(script, session, start, properties);
   if (refusal && !refusal.failure) return refuse(script, ['{0}: {1}', file, refusal.message]);
+  // These failures are logged with the node's own disks. All others belong to a process that owns nothing.
+  const usesOwnDisks = refusal?.failure?.reason === 'full-disk' || refusal?.failure?.reason === 'failed-dirs';
+  const hasMachines = refusal !== undefined && !usesOwnDisks && operatorFolderOf(cli.path) !== undefined;
+  const logOwnerId = hasMachines ? session.read((view) => machineOfStart(view, file, node.id)) : undefined;
   const log = isDaemon
     ? undefined
-    : session.read((view) => new ConsoleLog(script, view, node.id, refusal ? undefined : before));
+    : session.read((view) => new ConsoleLog(script, view, logOwnerId ?? node.id, refusal ? undefined : before));
   if (refusal?.failure) {
     const { failure } = refusal;
-    // These failures are logged with the node's own disks. All others belong to a process that owns nothing.
-    const usesOwnDisks = failure.reason === 'full-disk' || failure.reason === 'failed-dirs';
+    const attempted = { attempt: node, ...(logOwnerId !== undefined && { machine: { brokerId: logOwnerId, file } }) };
     session.change(script.cause, (turn) =>
-      storeFailedStart(turn, { nodeId: node.id, ...failure, ...(!usesOwnDisks && { attempt: node }) }),
+      storeFailedStart(turn, { nodeId: node.id, ...failure, ...(!usesOwnDisks && attempted) }),
     );
     session.read((view) => log?.printNewLines(view));
     if (isDaemon && refusal.awaits && failure.reason === 'no-zookeeper') {

@@ -3,13 +3,15 @@ import { fileSystem } from '../../../../host/host';
 import { ShellEndedError } from '../../../../host/interfaces/shell';
 import { catalogOf } from '../../../../sim/cluster/nodeConfigs';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
-import { keepPreparedFiles } from '../../../../storage/files/preparedFiles';
+import type { NamedFiles } from '../../../../storage/files/preparedFiles';
 import { restoreCluster } from '../../../../storage/files/savedClusters';
 import { isBrokenForGood } from '../../../common/checks/check';
 import { allows, type Harm, harmMessage } from '../../../common/harm/harm';
 import { endedHarmSince, interruptionsSince } from '../../../common/harm/interruptions';
 import { lastingHarmSince } from '../../../common/harm/lastingHarm';
 import { commandsOf, type Lab, type Scenario, type Step } from '../format/lab';
+import { damageIn, type FileDamage, neededFiles, originalFiles } from '../operator/fileDamage';
+import { type KeptFile, replaceOperatorFiles, savedOperatorFiles } from '../operator/savedFiles';
 import { commandsBefore, restoreShell } from '../running/preparation';
 import { Sandbox, type SandboxHost, withShell } from '../running/sandbox';
 import { ShellRefusal } from '../running/shellRefusal';
@@ -45,6 +47,8 @@ interface Intended {
   readonly topics: ReadonlySet<string>;
   readonly harms: readonly Harm[];
   readonly riskySettings: readonly RiskySetting[];
+  /** The files before and after the solutions. */
+  readonly files: readonly NamedFiles[];
 }
 
 /** After an error, the prompt and the page need these at each further line of the step. */
@@ -60,6 +64,8 @@ export interface Stuck extends Partial<Correction> {
   readonly wayBack: string;
   /** Set if the step's checks pass, but the learner has done lasting harm. */
   readonly harms?: readonly Harm[];
+  /** Set if files of an operator's folder no longer work. */
+  readonly files?: readonly FileDamage[];
 }
 
 /** Finds out whether a learner can still finish the lab. It runs the solutions on copies of the learner's cluster. */
@@ -76,7 +82,8 @@ export class LabAdvisor {
    * @param passesAllChecks whether the checks of the step pass now. Then only the later steps are tried
    */
   async findDeadEnd(folder: LabFolder, step: Step, passesAllChecks: boolean): Promise<Stuck | undefined> {
-    if (this.lab.frontMatter.operator) return this.findOperatorsDeadEnd(folder, step);
+    if (this.lab.frontMatter.operator)
+      return this.findOperatorsDeadEnd(folder, step) ?? this.findDamagedFiles(folder, step);
     const fingerprint = (path: string) => this.host.withCluster(path, (session) => session.read(clusterFingerprint));
     // The solutions always work from the beginning of a step.
     if (!passesAllChecks && fingerprint(folder.cluster) === fingerprint(folder.stepStartPath(step.number)))
@@ -154,10 +161,12 @@ export class LabAdvisor {
       const topics = topicNames();
       const harms: Harm[] = [];
       const riskySettings: RiskySetting[] = [];
+      const files = [sandbox.files()];
       for (const solution of [solutionOf(step, this.scenario), ...step.otherSolutions]) {
         restoreStart();
         await runAll(sandbox, solution);
         topics.push(...topicNames());
+        files.push(sandbox.files());
         riskySettings.push(...sandbox.read(riskySettingsIn));
         harms.push(...sandbox.read((view) => refusedWritesSince(view, firstOffset)));
         // A learner may wait for longer than the solution does.
@@ -165,7 +174,7 @@ export class LabAdvisor {
         for (const search of [lastingHarmSince, interruptionsSince, refusedWritesSince])
           harms.push(...sandbox.read((view) => search(view, firstOffset)));
       }
-      return { topics: new Set(topics), harms, riskySettings };
+      return { topics: new Set(topics), harms, riskySettings, files };
     });
   }
 
@@ -185,6 +194,31 @@ export class LabAdvisor {
       .slice(0, steps.indexOf(step) + 1)
       .findLast(({ number }) => folder.hasStepStart(number) && !isBroken(folder.stepStartPath(number)));
     return { step: step.number, wayBack: this.wayBack(step, restartStep) };
+  }
+
+  /**
+   * The damage to an operator's files that the lab's own way does not have in this step.
+   * @param files by default those of the folder
+   */
+  async findDamagedFiles(folder: LabFolder, step: Step, files = folder.preparedFiles): Promise<Stuck | undefined> {
+    const { lab, scenario } = this;
+    if (!lab.frontMatter.harmless || !folder.hasStepStart(step.number)) return undefined;
+    const needed = neededFiles(originalFiles(folder, lab, scenario), lab, scenario, step);
+    const damageOf = (each: NamedFiles) =>
+      this.host.withCluster(folder.cluster, (session) => session.read((view) => damageIn(view, each, needed)));
+    const found = damageOf(files);
+    if (found.length === 0) return undefined;
+    const intended = (await this.intendedIn(folder, step))?.files.flatMap(damageOf).map(({ name }) => name);
+    const isUnintended = ({ name }: FileDamage): boolean => intended?.includes(name) === false;
+    if (!found.some(isUnintended)) return undefined;
+    const earlierSteps = lab.steps.slice(0, lab.steps.indexOf(step) + 1);
+    const restartStep = earlierSteps.findLast(({ number }) => {
+      const saved = folder.hasStepStart(number) ? savedOperatorFiles(folder.path, number) : undefined;
+      return saved !== undefined && !damageOf(saved).some(isUnintended);
+    });
+    const isPrevious = restartStep !== undefined && restartStep === earlierSteps.at(-2);
+    const wayBack = isPrevious ? 'kafka-lab lab back' : this.wayBack(step, restartStep);
+    return { step: step.number, wayBack, files: found.filter(isUnintended) };
   }
 
   private wayBack(step: Step, restartStep: Step | undefined): string {
@@ -318,18 +352,23 @@ export class LabAdvisor {
 
   /**
    * Runs the solution of a step on a copy of its beginning, and replaces the learner's cluster by the result.
-   * @returns the commands that changed something
+   * @returns the commands that changed something, and the learner's files that the solution's ones have replaced
    * @throws ShellRefusal
    */
-  async runSolution(folder: LabFolder, step: Step, allowShell: boolean): Promise<readonly string[]> {
+  async runSolution(
+    folder: LabFolder,
+    step: Step,
+    allowShell: boolean,
+  ): Promise<{ readonly commands: readonly string[]; readonly keptFiles: readonly KeptFile[] }> {
     const solution = solutionOf(step, this.scenario);
     return Sandbox.use(withShell(this.host, allowShell), async (sandbox) => {
       await restoreShell(sandbox, this.lab, this.scenario, this.commandsToStartOf(step));
       sandbox.copyClusterFrom(folder.stepStartPath(step.number));
-      const changes = await runAndListChanges(sandbox, solution);
+      const untouched = sandbox.files();
+      const commands = await runAndListChanges(sandbox, solution);
       restoreCluster(sandbox.cluster, folder.cluster);
-      if (this.lab.frontMatter.operator) keepPreparedFiles(folder.path, sandbox.files());
-      return changes;
+      const { operator } = this.lab.frontMatter;
+      return { commands, keptFiles: operator ? replaceOperatorFiles(folder.path, sandbox.files(), untouched) : [] };
     });
   }
 

@@ -4,6 +4,13 @@ import { resetStepRuns } from '../../../../storage/files/stepRuns';
 import { type Check, type CheckResult, checkResultText, evaluateCheck } from '../../../common/checks/check';
 import { writeBrokerLogs } from '../../../operations/servers/brokerLogs';
 import { type ConsoleGroup, type Hint, type Lab, type Question, questionsOf, type Step } from '../format/lab';
+import {
+  type KeptFile,
+  markOperatorFolder,
+  restoreOperatorFiles,
+  savedOperatorFiles,
+  saveOperatorFiles,
+} from '../operator/savedFiles';
 import { createLabCluster } from '../running/labCluster';
 import { commandsBefore, LabError, runSetup, type Setup } from '../running/preparation';
 import { type SandboxHost, withShell } from '../running/sandbox';
@@ -14,7 +21,6 @@ import { blockNumberOf } from './hiddenBlocks';
 import { nextHint } from './hints';
 import { LabAdvisor, type Stuck } from './labAdvisor';
 import { LabFolder } from './labFolder';
-import { markOperatorFolder, restoreOperatorFiles, saveOperatorFiles } from './operatorFiles';
 import { afterReview, cardsOfOldProgress, cardsToKeep, withMissed } from './review';
 import { fromEarlierAttempts, hadHelp, maxPointsOf } from './score';
 
@@ -26,6 +32,9 @@ export type AttemptOptions = Pick<Progress, 'profile' | 'variant' | 'language'>;
 
 /** A lab that a learner has started, with its folder and its cluster. */
 export class LabAttempt {
+  /** The learner's files that this command has replaced. */
+  readonly keptFiles: KeptFile[] = [];
+
   private constructor(
     private readonly host: SandboxHost,
     readonly folder: LabFolder,
@@ -149,9 +158,10 @@ export class LabAttempt {
    */
   async next(allowShell: boolean): Promise<StepResult> {
     const { step, nextStep } = this;
-    const wasDone = this.stepProgress.doneMs !== null;
-    const restoresNextStep =
-      wasDone && !this.passesAllChecks && nextStep !== undefined && this.folder.hasStepStart(nextStep.number);
+    const isDoneAgain = this.stepProgress.doneMs !== null && this.passesAllChecks;
+    const restoresNextStep = this.stepProgress.doneMs !== null && !isDoneAgain && (await this.canRestore(nextStep));
+    // In an operator's lab, no trial shows whether the later steps work without this one.
+    const wasDone = this.lab.frontMatter.operator ? isDoneAgain || restoresNextStep : this.stepProgress.doneMs !== null;
     const stuck =
       wasDone && !restoresNextStep
         ? await this.advisor.findDeadEnd(this.folder, step, /* passesAllChecks */ true)
@@ -163,6 +173,13 @@ export class LabAttempt {
     if (restoresNextStep) this.goTo(nextStep.number);
     else await this.beginStep(nextStep.number, allowShell);
     return result;
+  }
+
+  /** Whether the beginning of a step was saved, and has no damaged file. */
+  private async canRestore(step: Step | undefined): Promise<boolean> {
+    if (!step || !this.folder.hasStepStart(step.number)) return false;
+    const files = this.lab.frontMatter.operator ? savedOperatorFiles(this.folder.path, step.number) : undefined;
+    return !files || !(await this.advisor.findDamagedFiles(this.folder, step, files));
   }
 
   /** Whether the learner has done the step's work, so that there is nothing left to skip. */
@@ -179,7 +196,8 @@ export class LabAttempt {
    */
   async skip(allowShell: boolean): Promise<SkippedStep> {
     const { step, nextStep, folder } = this;
-    const commands = await this.namingLine(this.advisor.runSolution(folder, step, allowShell));
+    const { commands, keptFiles } = await this.namingLine(this.advisor.runSolution(folder, step, allowShell));
+    this.keptFiles.push(...keptFiles);
     const { doneMs, answers } = this.stepProgress;
     const answerResults = doneMs === null ? this.read((view) => gradeAnswers(view, step, answers)) : [];
     if (doneMs === null) this.updateStep({ isSkipped: true });
@@ -201,7 +219,7 @@ export class LabAttempt {
     if (!this.folder.hasStepStart(number))
       throw new LabError(['You have not reached step {0} yet. Finish this step, or run: kafka-lab lab skip', number]);
     this.folder.restoreStep(number);
-    if (this.lab.frontMatter.operator) restoreOperatorFiles(this.folder.path, number);
+    if (this.lab.frontMatter.operator) this.keptFiles.push(...restoreOperatorFiles(this.folder.path, number));
     this.enterStep(number);
   }
 

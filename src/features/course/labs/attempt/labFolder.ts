@@ -31,7 +31,7 @@ import { ownId, withId } from '../catalog/ownId';
 import type { Lab } from '../format/lab';
 import { readLab } from '../format/readLab';
 import { codeInName, editionsOf, translationOf } from '../format/translation';
-import { markOperatorFolder } from './operatorFiles';
+import { markOperatorFolder } from '../operator/savedFiles';
 
 const markdownName = 'lab.md';
 /** In an export, the names of the set-up's files begin with this. */

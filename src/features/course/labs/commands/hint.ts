@@ -4,6 +4,7 @@ import type { FormatOption } from '../../../common/command/printing/output';
 import { isStillHidden, toolHint } from '../attempt/hiddenBlocks';
 import { earlierHint } from '../attempt/hints';
 import type { Hint } from '../format/lab';
+import { weakerLineAdvice } from '../operator/editNotes';
 import { commandsIn } from '../running/solutions';
 import { StepCommands } from '../verdict/stepCommands';
 import { mayBeOwnWay } from '../verdict/stepMoment';
@@ -17,19 +18,23 @@ export function hint(context: CliContext, { format }: FormatOption): Promise<voi
     const isGoalReached =
       !stuck && !attempt.unansweredQuestion && attempt.step.checks.length > 0 && attempt.passesAllChecks;
     let nextHint = stuck ? undefined : await hintAboutHiddenBlock({ attempt, printer });
-    if (!isGoalReached) nextHint ??= attempt.hint({ onlyAboutMistakes: stuck !== undefined && !mayBeOwnWay(attempt) });
+    if (!isGoalReached && !stuck?.files)
+      nextHint ??= attempt.hint({ onlyAboutMistakes: stuck !== undefined && !mayBeOwnWay(attempt) });
     if (format === 'json')
       return printEnvelope(context.print, 'lab-hint', {
         step: attempt.step.number,
         hint: nextHint ? textOf(nextHint.parts) : null,
         repair: stuck?.repair ?? null,
         commands: commandsIn(nextHint?.parts ?? [], attempt.progress),
+        ...(stuck?.files && { damagedFiles: stuck.files.map(({ name }) => name), wayBack: stuck.wayBack }),
       });
     // A step without checks is done when the learner has answered its questions.
     const isDone = !stuck && attempt.step.checks.length === 0 && attempt.stepProgress.doneMs !== null;
     if ((isGoalReached || isDone) && !nextHint)
       return printer.print(['You have reached the goal of this step. Go on: kafka-lab lab next']);
-    printer.printTypoWarnings(); // The learner may have mistyped the name of a topic or a setting.
+    printer.printSilentSlips();
+    if (stuck?.files) return printer.printRecovery(stuck);
+    if (!stuck) await printWeakerLines({ attempt, printer });
     // The details give away what the learner should discover, so they grow with the hints.
     printer.printOpenGoals(nextHint ? attempt.stepProgress.hints.length : attempt.step.goals.length);
     if (nextHint) printer.printHint(nextHint);
@@ -37,6 +42,14 @@ export function hint(context: CliContext, { format }: FormatOption): Promise<voi
     if (nextHint) return printer.print(['Still stuck? kafka-lab lab hint']);
     return printLastAdvice({ attempt, printer });
   });
+}
+
+/** Only the end of the step would show this harm, and by then the learner has repeated it on each broker. */
+async function printWeakerLines({ attempt, printer }: LabContext): Promise<void> {
+  if (!attempt.lab.frontMatter.operator) return;
+  const [harm] = await attempt.advisor.forbiddenHarm(attempt.folder, attempt.step);
+  const advice = harm ? weakerLineAdvice(attempt, harm) : [];
+  if (advice.length > 0) printer.print(['{0}.', harm!.what], ...advice, '');
 }
 
 /** Records the hint as shown. The lab's own hints come first after a mistake, and before the block's turn. */

@@ -5,6 +5,7 @@ import { checkResultJson } from '../../../common/checks/check';
 import type { CliContext } from '../../../common/command/context';
 import { type Harm, harmMessage, isFinal } from '../../../common/harm/harm';
 import { isStillHidden } from '../attempt/hiddenBlocks';
+import type { Stuck } from '../attempt/labAdvisor';
 import type { LabAttempt, StepResult } from '../attempt/labAttempt';
 import { outcomeOf } from '../attempt/score';
 import { questionsOf } from '../format/lab';
@@ -22,6 +23,7 @@ export function printLabJson(context: CliContext, attempt: LabAttempt, result?: 
     title: lab.frontMatter.title,
     profile: progress.profile,
     ...(lab.frontMatter.operator && { folder: operatorFolderOf(attempt.folder.cluster) }),
+    ...(attempt.keptFiles.length > 0 && { keptFiles: attempt.keptFiles }),
     steps: lab.steps.length,
     finished: progress.finishedMs !== null,
     ...outcomeOf(progress),
@@ -43,7 +45,7 @@ export function printLabJson(context: CliContext, attempt: LabAttempt, result?: 
     },
     ...(result && {
       checks: result.checkResults.map(checkResultJson),
-      stuck: result.stuck ? { ...result.stuck, harms: result.stuck.harms?.map(harmJson) } : null,
+      stuck: result.stuck ? stuckJson(result.stuck) : null,
       answers: result.answerResults.map(({ givenAnswer, isRight, rightAnswer }) => ({
         said: givenAnswer,
         isRight,
@@ -51,6 +53,11 @@ export function printLabJson(context: CliContext, attempt: LabAttempt, result?: 
       })),
     }),
   });
+}
+
+function stuckJson(stuck: Stuck): object {
+  const files = stuck.files?.map(({ name, what }) => ({ name, says: english(what) }));
+  return { ...stuck, harms: stuck.harms?.map(harmJson), files };
 }
 
 function harmJson(harm: Harm): object {

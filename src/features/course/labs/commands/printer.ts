@@ -6,6 +6,7 @@ import { markdownLines } from '../../../../base/text/markdownLines';
 import type { Paint } from '../../../../base/text/paint';
 import type { Phrase, Translator } from '../../../../base/text/phrase';
 import { fittedOutput } from '../../../../base/text/tabs';
+import { stepRunsIn } from '../../../../storage/files/stepRuns';
 import { type CheckResult, checkResultPhrase, checkResultText, countsLosses } from '../../../common/checks/check';
 import type { CliContext } from '../../../common/command/context';
 import { warnOfLoss } from '../../../common/command/hints/lossWarning';
@@ -38,6 +39,9 @@ import {
   questionsOf,
   type Step,
 } from '../format/lab';
+import { mistypedEdits, weakerLineAdvice } from '../operator/editNotes';
+import type { FileDamage } from '../operator/fileDamage';
+import { earlyStartNote, failedStartNote } from '../operator/starts';
 import { commandsIn } from '../running/solutions';
 import { outlineOf } from '../verdict/callShape';
 import type { AdvisedCommand, StepCommand } from '../verdict/stepCommands';
@@ -100,6 +104,7 @@ export class LabPrinter {
     const { attempt, translate, paint } = this;
     const { step, lab } = attempt;
     this.shown.allowNoteAgain();
+    this.printKeptFiles();
     this.beginSection();
     const heading =
       paint.heading(`${step.number}. ${step.title}`) +
@@ -195,8 +200,8 @@ export class LabPrinter {
     if (isDone && this.isBesideGuide && step === attempt.step)
       return this.print(paint.good(translate(['Step {0} is done.', step.number])));
     if (!isDone) {
-      this.printTypoWarnings();
-      if (stuck && !stuck.harms && checkResults.every(({ passed }) => passed))
+      this.printSilentSlips();
+      if (stuck && !stuck.harms && !stuck.files && checkResults.every(({ passed }) => passed))
         this.print(['All checks pass, but step {0} would not work with the cluster as it is now.', stuck.step]);
       if (stuck) this.printRecovery(stuck);
       else this.print(['The step is not done yet. Stuck? kafka-lab lab hint']);
@@ -265,7 +270,8 @@ export class LabPrinter {
    * Prints advice if the step's solution no longer works. The learner's command `mistake` broke the solution. The
    * command `repair` makes it work again, and `remaining` then finishes the step. `wayBack` returns to a working state.
    */
-  printRecovery({ mistake, repair, remaining = [], wayBack, harms }: Stuck): void {
+  printRecovery({ mistake, repair, remaining = [], wayBack, harms, files }: Stuck): void {
+    if (files) return this.printDamagedFiles(files, wayBack);
     if (harms) return this.printHarm(harms, wayBack);
     if (mayBeOwnWay(this.attempt))
       return this.printCommands(
@@ -291,6 +297,29 @@ export class LabPrinter {
     this.print(['Or start the step again: {0}', wayBack]);
   }
 
+  private printDamagedFiles(files: readonly FileDamage[], wayBack: string): void {
+    for (const { what, intactCopy } of files) {
+      this.printMistake(what, undefined);
+      if (intactCopy !== undefined) this.print(['{0} is an intact version of it.', intactCopy]);
+    }
+    if (wayBack.endsWith(' reset')) this.print(['Repair the file, or start the step again: {0}', wayBack]);
+    else this.print(['The damage is older than this step. Repair the file, or go back: {0}', wayBack]);
+  }
+
+  private printKeptFiles(): void {
+    for (const { name, keptAs } of this.attempt.keptFiles.splice(0))
+      this.print(['{0} is replaced. Your version is kept as {1}', name, keptAs]);
+  }
+
+  /** Like other harm that has ended, it gets a sentence only on a terminal. @param firstOffset by default the step's */
+  printEarlyStart(firstOffset?: number): void {
+    const { attempt } = this;
+    if (!attempt.lab.frontMatter.operator || keepsOldText(this.context)) return;
+    const from = firstOffset ?? attempt.readStepStart((view) => view.past.nextOffset()) ?? 0;
+    const note = attempt.read((view) => earlyStartNote(view, from, stepRunsIn(attempt.folder.path) ?? []));
+    if (note) this.print(note);
+  }
+
   /** Names the worst harm, because the others often follow from it. */
   private printHarm(harms: readonly Harm[], wayBack: string): void {
     const harm = harms[0]!;
@@ -299,7 +328,9 @@ export class LabPrinter {
       return this.printSentence(
         this.translate(['Real Kafka has no way back from that. Here you can start the step again: {0}', wayBack]),
       );
-    if (harm.repair) this.printCommands(['To go on, run:'], [harm.repair]);
+    const edits = weakerLineAdvice(this.attempt, harm);
+    if (edits.length > 0) this.print(...edits);
+    else if (harm.repair) this.printCommands(['To go on, run:'], [harm.repair]);
     else if (harm.kind === 'fewer-replicas') this.print(['Add the replicas again, with kafka-reassign-partitions.']);
     else if (harm.kind === 'refuses-writes') this.print(this.adviceOnRefusal(harm.topic));
     else this.print(['Restore the old value.']);
@@ -315,6 +346,7 @@ export class LabPrinter {
 
   /** A lab is a place to try things. So an outage that has ended, or a risky setting, only gets a remark on a terminal. */
   async printWarnings(step: Step): Promise<void> {
+    this.printEarlyStart();
     const { advisor, folder } = this.attempt;
     if (!keepsOldText(this.context)) this.print(...(await advisor.warnings(folder, step)));
   }
@@ -352,9 +384,12 @@ export class LabPrinter {
     this.printSentence(this.translate(['The step is not done yet: {0}. Stuck? kafka-lab lab hint', message]));
   }
 
-  /** Warns about names of topics and settings that the learner may have mistyped. */
-  printTypoWarnings(): void {
-    this.print(...this.attempt.advisor.typos(this.attempt.folder, this.attempt.step));
+  /** Warns about slips for which Kafka prints no error: a mistyped name, and a failed start with -daemon. */
+  printSilentSlips(): void {
+    const { attempt } = this;
+    this.print(...attempt.advisor.typos(attempt.folder, attempt.step), ...mistypedEdits(attempt));
+    const failedStart = attempt.read(failedStartNote);
+    if (failedStart) this.print(failedStart);
   }
 
   printHint({ parts }: Pick<Hint, 'parts'>): void {
@@ -396,6 +431,7 @@ export class LabPrinter {
   }
 
   printEnd(): void {
+    this.printKeptFiles();
     const { id, title } = this.attempt.lab.frontMatter;
     const { progress } = this.attempt;
     const { score, stepsSkipped, solutions } = outcomeOf(progress);

@@ -3,6 +3,13 @@ import type { LabAttempt } from '../attempt/labAttempt';
 import type { Verdict } from '../verdict/verdict';
 import { printerFor } from './screenPrinter';
 
+/** Tells the learner at the prompt that a start since `firstOffset` would have failed on a real cluster. */
+export async function printEarlyStart(context: CliContext, attempt: LabAttempt, firstOffset: number): Promise<void> {
+  const printer = await printerFor(context, attempt);
+  printer.printEarlyStart(firstOffset);
+  await printer.show();
+}
+
 /** Tells the learner at the prompt what is wrong or missing, and how to go on. */
 export async function printRemark(context: CliContext, attempt: LabAttempt, verdict: Verdict): Promise<void> {
   const printer = await printerFor(context, attempt);

@@ -177,6 +177,8 @@ export class ScreenPrinter extends LabPrinter {
     const command = (verb: string): string => this.paint.good(`kafka-lab lab ${verb}`);
     if (this.hasFurtherPortion) return canOfferShell() ? ['Then read on: {0}', command('status')] : '';
     if (unansweredQuestion) return ['Then see the question: {0}', command('answer')];
+    // The prompt does not check a step to which the learner has come back.
+    if (this.attempt.stepProgress.doneMs !== null) return ['When you are ready: {0}', command('next')];
     const endsWithCommands = endOfCommands(step.parts) !== undefined && !step.solution;
     if (!canOfferShell() && (step.checks.length > 0 || endsWithCommands)) return '';
     return ['When you are ready: {0}', command(step.checks.length > 0 || this.hasTextAfter(step) ? 'check' : 'next')];

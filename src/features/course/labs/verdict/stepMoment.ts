@@ -10,6 +10,7 @@ export interface StepMoment {
   readonly step: number;
   /** It differs after each change of the cluster or its clock. */
   readonly position: string;
+  readonly nextOffset: number;
   readonly runCount: number;
   readonly checks: readonly CheckResult[];
   /** The checks that no further command can make pass. */
@@ -27,6 +28,7 @@ export function momentOf(attempt: LabAttempt): StepMoment {
       lab: progress.id,
       step: step.number,
       position: positionOf(view),
+      nextOffset: view.past.nextOffset(),
       runCount: stepRunsIn(folder.path)?.length ?? 0,
       checks,
       brokenChecks: checks.filter(({ passed }, at) => !passed && isBrokenForGood(view, step.checks[at]!)),

@@ -2,6 +2,7 @@ import type { CheckResult } from '../../../common/checks/check';
 import type { Stuck } from '../attempt/labAdvisor';
 import type { LabAttempt } from '../attempt/labAttempt';
 import type { ConsoleGroup } from '../format/lab';
+import { OperatorJudge } from '../operator/operatorJudge';
 import { shapeOf, shapeOfCommand } from './callShape';
 import type { Match } from './matchRuns';
 import { isQuestionHeldBack } from './openQuestion';
@@ -33,6 +34,7 @@ const nothing: Verdict = { kind: 'nothing' };
 export class LineJudge {
   /** The position of a dead end that the learner knows of. Further commands there get no new remark. */
   private stuckAt: string | undefined;
+  private readonly operatorJudge = new OperatorJudge();
 
   /** @param before undefined if no lab was active before the line */
   async judge(attempt: LabAttempt, text: string, exitCode: number, before: StepMoment | undefined): Promise<Verdict> {
@@ -44,6 +46,8 @@ export class LineJudge {
     const runs = commands.runs.slice(start.runCount);
     const matches = commands.matches.filter(({ run }) => runs.includes(run));
     const line: JudgedLine = { text, before: start, after, commands, runs, matches };
+    const ofOperator = await this.operatorJudge.judge(attempt, line);
+    if (ofOperator) return ofOperator;
     if (isDone(attempt, line)) return verdictOnGoal(attempt, line);
     if (start !== before || /^kafka-lab (?:lab|undo)\b/.test(text)) return nothing;
     if (this.stuckAt === before.position && (after.position === before.position || (await deadEndOf(attempt)))) {

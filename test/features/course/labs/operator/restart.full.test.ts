@@ -72,9 +72,9 @@ describe("an operator's folder", () => {
     expect(existsSync(join(folderOf(shell), 'logs', 'broker-2', 'server.log'))).toBe(true);
   });
 
-  test('a hand-in says where it is, and stays when the lab begins again', async () => {
+  test('a hand-in goes where the learner started, and the lab begins again with intact files', async () => {
     const shell = await shellIn(45, 1, 'echo oops > broker-2.properties');
-    const file = join(folderOf(shell), 'kim-rolling-restart.json');
+    const file = join(shell.folder, 'work', 'kim-rolling-restart.json');
     expect((await shell.type('kafka-lab lab hand-in --name kim')).replaceAll(/\s/g, '')).toContain(
       file.replaceAll(' ', ''),
     );

@@ -25,6 +25,13 @@ export const carefulWays = {
   'a second restart for a forgotten line, and long waits in place of an election': [
     ...[mend(2), stop(2), start(2), 'sleep 600', ...restart(2), 'sleep 600', ...restart(3), 'sleep 3600'],
   ],
+  'a test topic of my own': [
+    'echo x | kafka-console-producer --bootstrap-server localhost:9093 --topic nosuch',
+    ...[...restart(2), awaitIsr, ...restart(3), awaitIsr, elect],
+  ],
+  'the wrong line deleted, so that the default applies': [2, 3]
+    .flatMap((id) => [`sed -i.bak /hours=7d/d broker-${id}.properties`, ...restart(id), awaitIsr])
+    .concat(elect),
   'both starts fail, and a later line mends each file': [2, 3]
     .flatMap((id) => [
       ...failedRestart(id),
