@@ -64,6 +64,8 @@ export interface Stuck extends Partial<Correction> {
   readonly wayBack: string;
   /** Set if the step's checks pass, but the learner has done lasting harm. */
   readonly harms?: readonly Harm[];
+  /** The harm has broken a later check for good, so ending it would not help. */
+  readonly isBeyondRepair?: boolean;
   /** Set if files of an operator's folder no longer work. */
   readonly files?: readonly FileDamage[];
 }
@@ -182,8 +184,9 @@ export class LabAdvisor {
    * A copy of the cluster lacks the learner's files, and an operator has none of the repairs of kafka-lab. So only a
    * check that can never pass again shows a dead end.
    */
-  private findOperatorsDeadEnd(folder: LabFolder, step: Step): Stuck | undefined {
-    const { steps } = this.lab;
+  findOperatorsDeadEnd(folder: LabFolder, step: Step): Stuck | undefined {
+    const { steps, frontMatter } = this.lab;
+    if (!frontMatter.operator) return undefined;
     const checks = steps.slice(steps.indexOf(step)).flatMap((each) => each.checks);
     const isBroken = (path: string) =>
       this.host.withCluster(path, (session) =>

@@ -270,7 +270,10 @@ export class LabAttempt {
   /** Call it only if the step's checks pass, because it may run the step's solutions. */
   async findHarm(): Promise<Stuck | undefined> {
     const harms = await this.advisor.forbiddenHarm(this.folder, this.step);
-    return harms.length > 0 ? { step: this.step.number, wayBack: 'kafka-lab lab reset', harms } : undefined;
+    if (harms.length === 0) return undefined;
+    const deadEnd = this.advisor.findOperatorsDeadEnd(this.folder, this.step);
+    if (deadEnd) return { ...deadEnd, harms, isBeyondRepair: true };
+    return { step: this.step.number, wayBack: 'kafka-lab lab reset', harms };
   }
 
   evaluate(checks: readonly Check[]): readonly CheckResult[] {

@@ -270,9 +270,9 @@ export class LabPrinter {
    * Prints advice if the step's solution no longer works. The learner's command `mistake` broke the solution. The
    * command `repair` makes it work again, and `remaining` then finishes the step. `wayBack` returns to a working state.
    */
-  printRecovery({ mistake, repair, remaining = [], wayBack, harms, files }: Stuck): void {
+  printRecovery({ mistake, repair, remaining = [], wayBack, harms, isBeyondRepair = false, files }: Stuck): void {
     if (files) return this.printDamagedFiles(files, wayBack);
-    if (harms) return this.printHarm(harms, wayBack);
+    if (harms) return this.printHarm(harms, wayBack, isBeyondRepair);
     if (mayBeOwnWay(this.attempt))
       return this.printCommands(
         ['Your way may work too. If you prefer the way of the solution, first run:'],
@@ -321,13 +321,15 @@ export class LabPrinter {
   }
 
   /** Names the worst harm, because the others often follow from it. */
-  private printHarm(harms: readonly Harm[], wayBack: string): void {
+  private printHarm(harms: readonly Harm[], wayBack: string, isBeyondRepair: boolean): void {
     const harm = harms[0]!;
     this.printMistake(['The checks pass, but {0}', harmMessage(harm)], undefined);
     if (isFinal(harm))
       return this.printSentence(
         this.translate(['Real Kafka has no way back from that. Here you can start the step again: {0}', wayBack]),
       );
+    if (isBeyondRepair)
+      return this.print(['The solution of this step no longer works from here. Go back with: {0}', wayBack]);
     const edits = weakerLineAdvice(this.attempt, harm);
     if (edits.length > 0) this.print(...edits);
     else if (harm.repair) this.printCommands(['To go on, run:'], [harm.repair]);
