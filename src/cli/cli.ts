@@ -7,7 +7,7 @@ import { currentActivity } from '../features/common/activity/current';
 import { CheckFailed, type CliContext, CliExit, CliRefusal, CliUsageError } from '../features/common/command/context';
 import { printHintLine, showsHints } from '../features/common/command/hints/hint';
 import { warnOfLoss } from '../features/common/command/hints/lossWarning';
-import { localized, userTranslator } from '../features/common/command/language';
+import { localized, useLanguageForNotices, userTranslator } from '../features/common/command/language';
 import { keepsOldText } from '../features/common/command/oldReleases/oldText';
 import { refuseIfClosedByExam } from '../features/course/exams/closedCommands';
 import { printWaitingWork } from '../features/course/exams/waitingWork';
@@ -279,6 +279,7 @@ export async function cli(context: CliContext): Promise<number> {
       typed = { names: namesOf(command), list: command.registeredArguments[0]?.variadic ? command.args : [] };
       const refusal = activity.refusalOf?.(namesOf(command));
       if (refusal) throw new CliRefusal(refusal);
+      useLanguageForNotices(command.opts().lang);
       if (showsHints(context.streams)) {
         hintAtCourseElsewhere(context, namesOf(command));
         report = reporterFor(context, typed.names[0] ?? '', command);

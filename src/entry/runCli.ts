@@ -1,7 +1,8 @@
+import { translatorFor } from '../base/text/language';
 import type { Translator } from '../base/text/phrase';
 import { withProgress } from '../features/common/command/commandStreams';
 import type { CliContext } from '../features/common/command/context';
-import { userTranslator } from '../features/common/command/language';
+import { userLanguage, userTranslator } from '../features/common/command/language';
 import { reportFailure } from '../features/common/command/reportFailure';
 import { mayConfuseWithRealKafka, warnOfRealTool } from '../features/common/commandsOnPath/realToolHints';
 import { currentHost } from '../host/host';
@@ -26,8 +27,9 @@ export async function runCli(
   const context = await openContext(pager);
   try {
     const showsProgress = !commandsWithoutProgress.has(argv[0] ?? '');
-    const translate: Translator = (phrase) => userTranslator(context)(phrase);
-    const exitCode = await withProgress(streams, showsProgress ? translate : undefined, () => cli(context));
+    const exitCode = await withProgress(streams, showsProgress ? progressTranslator(context) : undefined, () =>
+      cli(context),
+    );
     // Labs and the web page run commands too. Do not remember their folders: the user did not choose them.
     if (exitCode === 0 && streams.belongsToUser)
       rememberCluster(() => (pathExists(currentPaths.path) ? clusterHome() : undefined));
@@ -40,4 +42,11 @@ export async function runCli(
     // The warning comes last, so that a long text does not push it off the screen.
     if (mayConfuseWithRealKafka(streams)) warnOfRealTool(context);
   }
+}
+
+/** Reads the language first, because progress also appears during a replay, whose folder has no activity. */
+function progressTranslator(context: CliContext): Translator {
+  const command = currentCommand();
+  const language = context.streams.isTerminal(2) ? userLanguage(context) : undefined;
+  return (phrase) => translatorFor(context.chosenLanguage ?? command.chosenLanguage ?? language)(phrase);
 }

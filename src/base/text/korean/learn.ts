@@ -62,8 +62,6 @@ export const learnSentences = {
   'Exercises not played: {0}. Choose them in `kafka-lab learn --menu`':
     '풀지 않은 연습 문제 {0}개. 메뉴에서 고르기: `kafka-lab learn --menu`',
   'Where to go on:': '다음에 할 일:',
-  "A real cluster has no `kafka-lab` and no undo, only Kafka's own programs.":
-    '실제 클러스터에는 `kafka-lab`도 undo도 없고 Kafka의 도구만 있습니다.',
   'One page to take to work: `kafka-lab learn --real-cluster`': '실제 작업에 쓸 안내: `kafka-lab learn --real-cluster`',
   'An incident with a hidden cause: `{0}`': '장애 원인을 찾는 훈련: `{0}`',
   'The other labs: `kafka-lab lab list`': '나머지 실습: `kafka-lab lab list`',
@@ -99,4 +97,8 @@ export const learnSentences = {
   'You have done this step. Enter goes on.': '이미 마친 단계입니다. Enter를 누르면 다음으로 넘어갑니다.',
   'Commands now use the cluster of this drill. Begin with this command:':
     '이제 명령은 훈련용 클러스터에서 실행됩니다. 이 명령으로 시작하세요:',
+  'write a file with your work for your trainer': '강사에게 제출할 파일 만들기',
+  'A real cluster has no `kafka-lab` and no undo.': '실제 클러스터에는 `kafka-lab`도 되돌리기도 없습니다.',
+  'Use `kafka-server-stop`, `kafka-server-start`, `kafka-console-producer` and the logs there.':
+    '`kafka-server-stop`, `kafka-server-start`, `kafka-console-producer`와 로그를 쓰세요.',
 } as const;

@@ -1,4 +1,4 @@
-/** The Korean names of each word of the prompt. */
+/** The Korean names of each word of the prompt. `help` lists the first one. */
 export const koreanPromptWords: readonly (readonly [word: string, ...names: string[]])[] = [
   ['goal', '목표'],
   ['hint', '힌트'],
@@ -6,11 +6,12 @@ export const koreanPromptWords: readonly (readonly [word: string, ...names: stri
   ['answer', '답', '답변', '답하기', '정답'],
   ['next', '다음'],
   ['skip', '건너뛰기', '스킵'],
-  ['undo', '되돌리기', '실행 취소'],
-  ['reset', '초기화', '리셋'],
+  ['undo', '되돌리기', '취소', '실행 취소'],
+  ['reset', '초기화', '리셋', '다시', '다시 시작'],
   ['menu', '메뉴'],
   ['quit', '종료', '나가기', '끝내기'],
   ['solution', '해답'],
+  ['hand-in', '제출', '제출하기'],
   ['help', '도움말', '도움'],
 ];
 

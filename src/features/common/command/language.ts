@@ -37,6 +37,11 @@ export function userLanguage(context: CliContext): string {
   );
 }
 
+/** A command that has its own --lang, such as `lab start`, leaves `chosenLanguage` of its context unset. */
+export function useLanguageForNotices(language: string | undefined): void {
+  currentCommand().chosenLanguage = language;
+}
+
 /** Translates our own lines on standard error without a context, as in Kafka's tools. A pipe gets English. */
 export function terminalTranslator(streams: Streams): Translator {
   if (!streams.isTerminal(2)) return english;

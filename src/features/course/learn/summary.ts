@@ -53,7 +53,11 @@ function missed({ progress }: CoursePlan, core: readonly ListedLab[]): readonly 
 function waysOn({ progress }: CoursePlan): readonly Message[] {
   const drill = progress.drillsFinished === 0 ? firstDrillOffer.command : anyDrill.command;
   return [
-    ["A real cluster has no `kafka-lab` and no undo, only Kafka's own programs."],
+    [
+      '{0} {1}',
+      ['A real cluster has no `kafka-lab` and no undo.'],
+      ['Use `kafka-server-stop`, `kafka-server-start`, `kafka-console-producer` and the logs there.'],
+    ],
     ['One page to take to work: `kafka-lab learn --real-cluster`'],
     ['An incident with a hidden cause: `{0}`', drill],
     ['The other labs: `kafka-lab lab list`'],

@@ -1,3 +1,4 @@
+import { translatorFor } from '../../../base/text/language';
 import type { Message } from '../../../base/text/phrase';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { currentHost } from '../../../host/host';
@@ -8,8 +9,8 @@ import { currentActivity } from '../../common/activity/current';
 import type { CliContext } from '../../common/command/context';
 import { printHintLine, showsHints } from '../../common/command/hints/hint';
 import { canOfferShell, isAtCoursePrompt } from '../../common/command/hints/shellOffer';
-import { localized } from '../../common/command/language';
-import { homesWithWork, learnerHome, workTimeIn } from './learnerHome';
+import { localized, userLanguage } from '../../common/command/language';
+import { homesWithWork, learnerHome, storedChoices, workTimeIn } from './learnerHome';
 
 /** Names the folder of the person's course, if commands here use another one. */
 export function courseElsewhere(): Message | undefined {
@@ -25,7 +26,9 @@ const beginningCommand = /^(?:lab|practice|drill|exam)(?: (?:start|list|review|s
 export function hintAtCourseElsewhere(context: CliContext, names: readonly string[]): void {
   if (!beginningCommand.test(names.join(' ')) || !canOfferShell()) return;
   const message = (names[1] === 'list' || !currentActivity().isUnfinished()) && courseElsewhere();
-  if (message) printHintLine(context.streams, localized(context, message));
+  if (!message) return;
+  const language = currentCommand().chosenLanguage ?? storedChoices().language ?? userLanguage(context);
+  printHintLine(context.streams, translatorFor(language)(message));
 }
 
 /** A hand-in has the work of one folder. */

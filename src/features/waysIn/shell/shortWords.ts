@@ -7,7 +7,7 @@ import { localized } from '../../common/command/language';
 import { isAnswerWord } from './bareAnswers';
 
 /** A short word in the place of a command. It may be the name of a function that the line defines. */
-const shortWord = new RegExp(`(?<=^|(?:&&|\\|\\||;) *)(?:${shortWords.join('|')})(?=$|[ ;&|>])(?! *\\()`, 'g');
+const shortWord = new RegExp(`(?<=^|(?:&&|\\|\\||;) *)(?:${shortWords.join('|')}|hand-in)(?=$|[ ;&|>])(?! *\\()`, 'g');
 
 /** Replaces words such as `hint` by their commands, in a line that begins with one of them. */
 export async function withLongCommands(context: CliContext, line: string): Promise<string> {
@@ -29,6 +29,8 @@ export async function withLongCommands(context: CliContext, line: string): Promi
 }
 
 function commandsOf(activity: Activity): ReadonlyMap<string, string> {
-  const verbs = Object.entries({ menu: 'learn --menu', ...activity.verbs() });
+  // A hand-in would end an exam, and a learner may mean only the answer to one question.
+  const handIn = activity.assessment?.() ? {} : { 'hand-in': 'lab hand-in --all' };
+  const verbs = Object.entries({ menu: 'learn --menu', ...handIn, ...activity.verbs() });
   return new Map([['quit', 'exit'], ...verbs.map(([word, verb]) => [word, `kafka-lab ${verb}`] as const)]);
 }

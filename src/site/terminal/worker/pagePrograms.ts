@@ -26,7 +26,8 @@ const helpRows: readonly HelpRow[] = [
 export function pagePrograms(link: PageLink): ReadonlyMap<string, Command> {
   const translate: Translator = (phrase) => translatorFor(link.settings.language)(phrase);
 
-  const help: Command = (context) => printLines(context, helpLines(translate, link.settings.columns, helpRows));
+  const help: Command = (context) =>
+    printLines(context, helpLines(link.settings.language, link.settings.columns, helpRows));
 
   const man: Command = (context, [word = '']) => {
     const name = word.replace(/\.sh$/, '');

@@ -72,3 +72,10 @@ test.runIf(hasScript)('status ends with its summary on a screen of any height', 
   expect(await sandbox.onTerminal(`${smallScreen}; kafka-lab status`, [])).toMatch(/Leads.*no problems/s);
   expect(await sandbox.onTerminal('stty rows 70 cols 80; kafka-lab status', [])).toMatch(/Leads.*no problems/s);
 });
+
+test.runIf(hasScript)('the notice about a course in another folder follows the --lang of lab start', async () => {
+  const user = 'export KAFKA_LAB_HOME= XDG_DATA_HOME="$PWD/data"';
+  sandbox.shell(`${user}; mkdir course; cd course; kafka-lab lab start 1`);
+  const shown = await sandbox.onTerminal(`${user}; kafka-lab lab start 36 --lang ko --format json`, []);
+  expect(shown).toContain('진행 중인 학습 과정은');
+});

@@ -53,10 +53,11 @@ describe('a check of an event', () => {
   test('agrees with its mark', async () => {
     const shell = await shellIn(36, 1);
     expect(await shell.type("kafka-lab assert 'happened kill of 2'")).toContain('✗ node 2 has not been killed yet');
-    expect(oneLine(await shell.type('kafka-lab broker stop 2'))).toContain(
+    await shell.type('kafka-lab broker stop 2');
+    expect(oneLine(await shell.type("kafka-lab assert 'happened outage of orders none'"))).toContain(
       '✗ orders has been without a leader, which must not happen',
     );
-    expect(await shell.type('check')).toMatch(/✗ Not reached: No partition .*\n✓ All records are kept/);
+    expect(await shell.type('check')).toMatch(/✗ Not reached: No partition .*\n.*\n✓ All records are kept/);
     const passed = eventAspect.someOrNoneMessage({ name: 'outage', subjectName: '' }, 0, true);
     expect(english(inPlainWords(passed))).toBe('no partition has been without a leader');
   });
@@ -67,7 +68,7 @@ test('a pipe at the prompt keeps the released text', () => {
   onTestFinished(() => sandbox.remove());
   sandbox.run('kafka-lab lab start 36');
   const { stdout } = sandbox.run('kafka-lab lab check', { KAFKA_LAB_PROMPT: '1' });
-  expect(stdout).toContain('✓ the event "outage" of orders has not happened yet');
+  expect(stdout).toContain('✓ the event "unclean election" of orders has not happened yet');
   expect(stdout).toContain('Stuck? kafka-lab lab hint');
 });
 
@@ -109,6 +110,17 @@ describe('the Korean name of a short word', () => {
     await shell.typeAll('kafka-lab drill quit', 'kafka-lab exam start example', '답 1', '다음');
     expect(shell.prompt).toContain('2/');
     await expect(shell.type('종료')).rejects.toThrow('the shell has ended');
+  });
+
+  test('takes back, begins again and hands in, and help lists it', async () => {
+    const shell = await TypedShell.open({}, ['learn', '--lang', 'ko']);
+    expect(await shell.type('help')).toMatch(/hint, 힌트.*hand-in, 제출/s);
+    expect(await shell.typeAll('kafka-lab broker stop 1', '취소')).toContain('되돌렸습니다');
+    expect(await shell.type('다시')).toBe(await shell.type('reset'));
+    expect(await shell.type('제출')).toContain('-all.json');
+    // It must not end an exam.
+    expect(await shell.typeAll('kafka-lab exam start example', '제출')).not.toContain('.json');
+    expect(shell.prompt).toContain('1/');
   });
 
   test.each(['종료 1', 'echo 힌트', '답안'])('is not replaced in "%s"', (line) => {
