@@ -379,4 +379,6 @@ export const drillSentences = {
   'L1 to L3 are the levels. Choose both: kafka-lab drill start 5 --level 2':
     'L1~L3은 레벨입니다. 훈련과 레벨 고르기: kafka-lab drill start 5 --level 2',
   'A drill is running. Show its alert: kafka-lab drill': '훈련이 진행 중입니다. 알람 보기: kafka-lab drill',
+  "Besides Kafka's tools, you have: kafka-lab broker list, kafka-lab log ID":
+    'Kafka 도구 외에 쓸 수 있는 명령: kafka-lab broker list, kafka-lab log ID',
 } as const;

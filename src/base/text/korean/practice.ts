@@ -86,4 +86,5 @@ export const practiceSentences = {
   'this way is judged before its end': '이 방법은 끝나기 전에 판정이 납니다',
   'the wrong way passes': '틀린 방법이 통과합니다',
   'the wrong way gets no reason': '틀린 방법에 이유가 표시되지 않습니다',
+  'right, but long enough ago to ask again': '맞혔지만 시간이 지나 다시 복습할 때가 됨',
 } as const;

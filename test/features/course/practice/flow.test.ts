@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { exercisesNamed } from '../../../../src/features/course/practice/format/catalog';
 import { itemsOfRound } from '../../../../src/features/course/practice/round/schedule';
 import { projectFolder } from '../../../process/sandbox';
@@ -84,4 +84,16 @@ test('the first round begins with topics, and later rounds mix the levels', () =
   expect(first.slice(0, 5).map(({ subject }) => subject)).toEqual([...Array(4).fill('topics'), 'configs']);
   for (const learned of [first, files])
     expect(new Set(roundAfter(learned).map(({ exercise }) => exercise.level))).toEqual(new Set([1, 2, 3]));
+});
+
+test('the summary says why a right answer of yesterday is due again', async () => {
+  const terminal = terminalFolder();
+  terminal.write('mine.yaml', JSON.stringify(question));
+  await terminal.succeed('kafka-lab practice mine.yaml count-partitions --yes');
+  await terminal.succeed('kafka-lab practice answer 3');
+  await terminal.succeed('kafka-lab practice next');
+  const clock = vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 25 * 3_600_000);
+  onTestFinished(() => clock.mockRestore());
+  const { out } = await terminal.succeed('kafka-lab practice skip');
+  expect(out).toMatch(/✓ Down \(right, but long enough ago to ask again\)\n.*✗ .*\(repeat now\)/);
 });

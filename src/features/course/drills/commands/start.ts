@@ -110,6 +110,8 @@ const levelNotes: Readonly<Record<number, Message>> = {
 };
 
 const firstDrillNote: Message = ['You know the cause from the core path. The choices: kafka-lab drill causes'];
+/** The hints use these commands, and no core lab shows them. */
+const newCommandsNote: Message = ["Besides Kafka's tools, you have: kafka-lab broker list, kafka-lab log ID"];
 
 /** Reading the briefing costs the learner no time. */
 export function briefingOf({ record, play }: RunningDrill): Briefing {
@@ -206,13 +208,14 @@ const shortSentences: ReplacedSentences = {
 };
 
 /** The first screen has no syntax but the command to begin with. */
-function printStory(printer: DrillPrinter, { alert, exam }: DrillRecord, briefing: Briefing): void {
+function printStory(printer: DrillPrinter, { alert, exam, level }: DrillRecord, briefing: Briefing): void {
   const { story, profile, bootstrapServers, levelNote, goal } = briefing;
   if (exam === undefined) printer.lines('');
   printer.markdown(story.text ? `${story.text}\n\n${alert}` : alert);
   printer.lines('');
   if (levelNote) printer.prose(levelNote);
   printer.markdown(printer.translate(goal));
+  if (level === 1) printer.lines(newCommandsNote);
   printer.lines('', `Kafka ${profiles[profile].kafkaVersion}: --bootstrap-server ${bootstrapServers}`);
   printer.lines(['Commands now use the cluster of this drill. Begin with this command:']);
   printer.commands([story.command]);

@@ -16,6 +16,7 @@ import { callsTool, outlineOf } from '../../labs/verdict/callShape';
 import { textsIn } from '../format/exercise';
 import { practiceServer } from '../format/variation';
 import { exerciseOf, lastHint, type Round } from '../round/round';
+import { stateOf } from '../round/schedule';
 import type { Verdict } from '../verdict/verdict';
 import { hardPartOf } from './hardPart';
 
@@ -137,7 +138,10 @@ export class RoundPrinter {
     const lastTries = [...new Map(done.map((item) => [item.key, item])).values()];
     for (const item of lastTries.sort((one, other) => Number(one.isMissed) - Number(other.isMissed))) {
       const mark = item.isMissed ? paint.bad('\u2717') : paint.good('\u2713');
-      const when = repetitionText(round.cards.find(({ key }) => key === item.key)!.dueMs, context.wallClock());
+      const [card, nowMs] = [round.cards.find(({ key }) => key === item.key)!, context.wallClock()];
+      // A round may end days after its first answers.
+      const isDueAgain = !item.isMissed && stateOf(card, nowMs) === 'due';
+      const when: Phrase = isDueAgain ? ['right, but long enough ago to ask again'] : repetitionText(card.dueMs, nowMs);
       this.print(`  ${mark} ${textsIn(exerciseOf(item), this.language).title} (${this.translate(when)})`);
     }
     const questionCount = dueQuestions(context).length;

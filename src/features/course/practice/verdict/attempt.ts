@@ -7,7 +7,13 @@ import { type Change, changesBetween, type Facts, factsOf } from './facts';
 import { type Condition, conditionOf, Goal } from './goal';
 import { isThrottle, type TopicSetting, topicSettingOf } from './settings';
 
-/** `care` may stay. A `detour` is no miss either, but the learner must take it back. */
+/**
+ * How an exercise judges one change of the cluster.
+ * - `asked`: the goal asks for the change.
+ * - `care`: the change is harmless and may stay, such as a test record.
+ * - `detour`: the exercise stays open until the learner takes the change back, such as a throttle. It costs nothing.
+ * - `miss`: the exercise counts as not known, such as after a shorter retention that the goal does not ask for.
+ */
 type Rating = 'asked' | 'care' | 'detour' | 'miss';
 
 /** The cluster at one moment, compared with the set-up and with the goal. */

@@ -4,7 +4,8 @@ import { firstDrill } from '../../../../../src/features/course/drills/format/fir
 import { scenarioOf } from '../../../../../src/features/course/drills/incident/scenario';
 import { courseLabs } from '../../../../../src/features/course/labs/catalog/course';
 import { projectFolder } from '../../../../process/sandbox';
-import { TypedShell } from '../../labs/verdict/prompt';
+import { allCommandsIn, coreLabs } from '../../labs/coreLabs';
+import { oneLine, TypedShell } from '../../labs/verdict/prompt';
 
 const catalog = new DrillCatalog(projectFolder);
 const file = catalog.find(firstDrill.name)!;
@@ -22,7 +23,7 @@ test.each(file.drill.profiles)('the first drill needs only --describe and the kn
   while (scenarioOf(catalog, file, seed, 1).profile !== profile) seed++;
   const shell = await TypedShell.open();
   const start = `kafka-lab drill start ${firstDrill.name} --seed ${seed}`;
-  expect(await shell.type(start)).toContain('You know the cause from the core path');
+  expect(oneLine(await shell.type(start))).toContain('You know the cause from the core path');
   expect(causesIn(await shell.type('kafka-lab drill causes'))).toEqual(Object.keys(firstDrill.causes));
   expect(JSON.parse(await shell.type('kafka-lab drill causes --format json')).data).toHaveLength(allCauses.length);
 
@@ -38,4 +39,14 @@ test.each(file.drill.profiles)('the first drill needs only --describe and the kn
   expect(await shell.type('kafka-lab drill finish')).toContain('100 of 100');
 
   expect(causesIn(await shell.typeAll(start, 'kafka-lab drill causes'))).toEqual(allCauses);
+});
+
+test('a core lab or the opening screen has shown each command of the first hint', async () => {
+  const shell = await TypedShell.open();
+  const opening = oneLine(await shell.type(`kafka-lab drill start ${firstDrill.name} --seed 1`));
+  const taught = coreLabs('en').flatMap(({ lab }) => lab.steps.flatMap(({ parts }) => allCommandsIn(parts)));
+  const needed = oneLine(await shell.type('hint')).match(/kafka-lab (?:broker )?[a-z]+|kafka-(?!lab)[a-z-]+/g)!;
+  const untaught = needed.filter((command) => !taught.some((each) => each.startsWith(`${command} `)));
+  expect(untaught).toEqual(['kafka-lab broker list', 'kafka-lab log']);
+  for (const command of untaught) expect(opening).toContain(command);
 });
