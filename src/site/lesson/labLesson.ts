@@ -15,6 +15,7 @@ import {
   questionsOf,
 } from '../../features/course/labs/format/lab';
 import { isQuestionHeldBack } from '../../features/course/labs/verdict/openQuestion';
+import { shownSample } from '../../features/course/labs/verdict/shownSample';
 import { type StepCommand, StepCommands } from '../../features/course/labs/verdict/stepCommands';
 import type { LabLesson, QuestionPart, ShownEntry, ShownPart, ShownStep } from './lesson';
 import { inlineRichText, richText, visibleText } from './richText';
@@ -107,9 +108,9 @@ export function shownParts(attempt: LabAttempt, parts: readonly Part[]): readonl
   return parts.map((part): ShownPart => {
     if (part.kind === 'prose') return { kind: 'prose', text: richText(part.markdown) };
     if (part.kind === 'question') return shownQuestion(attempt, part);
-    const entries = (blockFor(part, attempt.progress)?.entries ?? []).map(({ command, expectedOutput }) => ({
-      command: visibleText(command),
-      expectedOutput: visibleText(expectedOutput).trimEnd(),
+    const entries = (blockFor(part, attempt.progress)?.entries ?? []).map((entry) => ({
+      command: visibleText(entry.command),
+      expectedOutput: visibleText(shownSample(entry)).trimEnd(),
     }));
     return { kind: 'console', entries };
   });

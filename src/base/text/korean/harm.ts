@@ -19,8 +19,11 @@ export const harmSentences = {
   '{0} refuses writes with acks=all: {1}': '{0}{이/가} acks=all 쓰기를 거부함: {1}',
   'The step is done when {0} accepts writes again.': '{0}에 다시 쓸 수 있어야 단계가 끝납니다.',
   'Find a repair: {0}': '복구 방법 보기: {0}',
-  'A throttle is left: {0}. It can slow down the next broker that catches up. After a reassignment, --verify without --preserve-throttles removes it.':
-    '스로틀이 남아 있습니다: {0}. 다음에 브로커가 밀린 레코드를 복제할 때 느려질 수 있습니다. 재할당이 끝난 뒤 --preserve-throttles 없이 --verify를 실행하면 지워집니다.',
-  "{0}=true is left as the cluster's default. Each topic without its own value can lose acknowledged records in the next failure.":
-    '{0}=true가 클러스터 기본값으로 남아 있습니다. 값을 따로 지정하지 않은 토픽은 다음 장애 때 성공 응답을 받은 레코드를 잃을 수 있습니다.',
+  'A throttle is left: {0}. It can slow down the next broker that catches up.':
+    '스로틀이 남아 있습니다: {0}. 다음에 브로커가 밀린 레코드를 복제할 때 느려질 수 있습니다.',
+  'After a reassignment, --verify without --preserve-throttles removes it.':
+    '재할당이 끝난 뒤 --preserve-throttles 없이 --verify를 실행하면 지워집니다.',
+  "{0}=true is left as the cluster's default.": '{0}=true가 클러스터 기본값으로 남아 있습니다.',
+  'Each topic without its own value can lose acknowledged records in the next failure.':
+    '값을 따로 지정하지 않은 토픽은 다음 장애 때 성공 응답을 받은 레코드를 잃을 수 있습니다.',
 } as const;

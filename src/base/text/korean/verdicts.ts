@@ -102,4 +102,7 @@ export const verdictSentences = {
     '이 클러스터는 사본입니다. 주소와 네트워크 연결은 실제 클러스터와 다릅니다.',
   'This is a copy. It has no members of the real group, and its offsets may be incomplete.':
     '이 클러스터는 사본입니다. 실제 그룹의 멤버는 없고, 오프셋도 일부 빠져 있을 수 있습니다.',
+  'kafka-server-stop has stopped every broker of the machine: {0}. It ignores a plain id.':
+    'kafka-server-stop이 이 서버의 브로커를 모두 종료했습니다: {0}. 뒤에 적은 숫자는 무시됩니다.',
+  "kafka-lab's drawing:": 'kafka-lab이 그린 그림:',
 } as const;

@@ -42,9 +42,9 @@ export class StepPicture {
    */
   changes(attempt: LabAttempt, canvas: Canvas, isBelowError: boolean): readonly string[] {
     if (stepNameOf(attempt) !== this.step) return [];
-    const { count, isAwaited } = describesOf(attempt);
+    const { count, isAwaited, isNext } = describesOf(attempt);
     const hasDescribed = count > this.describeCount;
-    if (isAwaited && !hasDescribed) return [];
+    if (hasDescribed ? isNext : isAwaited) return [];
     const atStart = hasDescribed ? attempt.readStepStart((view) => statesOf(view, attempt)) : undefined;
     return attempt.read((view) => {
       const watched = watchedPartitions(view, attempt);
@@ -58,6 +58,8 @@ export class StepPicture {
         ];
         if (index > 0 && (isBelowError || hasDescribed || lines.length + drawing.length > maxRows))
           return [...lines, canvas.translate(['Other partitions that have changed: {0}', drawn.length - index])];
+        // A filter such as --under-min-isr-partitions may print nothing, and the drawing would read as its output.
+        if (index === 0 && hasDescribed) lines.push(canvas.paint.faint(canvas.translate(["kafka-lab's drawing:"])));
         lines.push(...drawing);
       }
       return lines;
@@ -78,16 +80,27 @@ function withSubjectFirst(
   return subject ? [subject, ...changed.filter((each) => each !== subject)] : changed;
 }
 
-/** How many of the step's `kafka-topics --describe` the learner has run, and whether one is still to come. */
-function describesOf({ step, progress, stepProgress, folder }: LabAttempt): { count: number; isAwaited: boolean } {
+/** The step's calls of `kafka-topics --describe`. */
+interface Describes {
+  /** How many the learner has run. */
+  readonly count: number;
+  /** One is still to come. */
+  readonly isAwaited: boolean;
+  /** That one comes before the step's next change, so it shows the present state too. */
+  readonly isNext: boolean;
+}
+
+function describesOf({ step, progress, stepProgress, folder }: LabAttempt): Describes {
   const commands = stepProgress.doneMs === null ? commandsIn(step.parts, progress).map(shapeOfCommand) : [];
   const runs = stepRunsIn(folder.path) ?? [];
   const { states } = matchRuns(commands, runs, { expectedProblems: [], isLiveServer: () => true });
   const positions = [...commands.keys()].filter((at) => commands[at]!.action === 'kafka-topics --describe');
   const lastChange = commands.findLastIndex(({ changes }, at) => changes && states[at] === 'worked');
+  const awaited = positions.find((at) => at > lastChange && states[at] !== 'worked');
   return {
     count: positions.filter((at) => states[at] === 'worked').length,
-    isAwaited: positions.some((at) => at > lastChange && states[at] !== 'worked'),
+    isAwaited: awaited !== undefined,
+    isNext: awaited !== undefined && !commands.slice(lastChange + 1, awaited).some(({ changes }) => changes),
   };
 }
 

@@ -20,38 +20,45 @@ const explainedIn = (parts: readonly Part[]) =>
     .filter((paragraph) => realCluster.test(paragraph))
     .flatMap(commandsIn);
 
-/** The commands that a step is the first of its lab to use, without a word on their real counterparts. */
-function unexplained(labs: ReturnType<typeof coreLabs>): readonly string[] {
-  return labs.flatMap(({ number, lab }) => {
-    const seen = new Set<string>();
-    return lab.steps.flatMap((step) => {
+/** The commands that a step is the first of the path to use without a word on them, or that it explains again. */
+function faultsIn(labs: ReturnType<typeof coreLabs>): readonly string[] {
+  const seen = new Set<string>();
+  const faults: string[] = [];
+  for (const { number, lab } of labs) {
+    for (const step of lab.steps) {
       const text = [
         ...(step === lab.steps[0] ? lab.intro : []),
         ...step.parts,
         ...step.shownWhenDone,
         ...(step === lab.steps.at(-1) ? lab.closing : []),
       ];
-      for (const command of explainedIn(text)) seen.add(command);
+      for (const command of new Set(explainedIn(text))) {
+        if (seen.has(command)) faults.push(`${number}.${step.number} repeats ${command}`);
+        seen.add(command);
+      }
       const help = [...step.hints.flatMap(({ parts }) => parts), ...(step.solution ?? [])];
       // A hint for a slip may name the command that takes the slip back.
       const forSlips = step.hints.flatMap(({ triggerCommands, parts }) => (triggerCommands.length > 0 ? parts : []));
-      const used = usedIn([...text, ...help.filter((part) => !forSlips.includes(part))]);
-      return used
-        .filter((command) => !seen.has(command) && seen.add(command))
-        .map((each) => `${number}.${step.number}: ${each}`);
-    });
-  });
+      for (const command of usedIn([...text, ...help.filter((part) => !forSlips.includes(part))])) {
+        if (!seen.has(command)) faults.push(`${number}.${step.number} lacks ${command}`);
+        seen.add(command);
+      }
+    }
+  }
+  return faults;
 }
 
 describe.each(['en', 'ko'])('in %s', (language) => {
-  test('the search finds a lab without such a line', () => {
+  test('the search finds a missing line and a repeated one', () => {
     const withoutLines = coreLabs(language, (text) => text.replaceAll(new RegExp(realCluster, 'g'), 'lab'));
-    expect(unexplained(withoutLines)).toEqual(
-      expect.arrayContaining(['1.3: kafka-lab broker stop', '4.1: kafka-lab clock', '9.4: kafka-lab ledger']),
+    expect(faultsIn(withoutLines)).toEqual(
+      expect.arrayContaining(['1.3 lacks kafka-lab broker stop', '4.1 lacks kafka-lab clock']),
     );
+    const labs = coreLabs(language);
+    expect(faultsIn([...labs, labs[0]!])).toContain('1.3 repeats kafka-lab broker stop');
   });
 
-  test('each core lab says at its first use what a command of kafka-lab stands for on a real cluster', () => {
-    expect(unexplained(coreLabs(language))).toEqual([]);
+  test('the core path says once, at its first use, what a command of kafka-lab stands for on a real cluster', () => {
+    expect(faultsIn(coreLabs(language))).toEqual([]);
   });
 });

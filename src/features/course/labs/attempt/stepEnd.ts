@@ -6,7 +6,7 @@ import type { Harm } from '../../../common/harm/harm';
 import { interruptionsSince } from '../../../common/harm/interruptions';
 import { protectionOn, uncleanElection } from '../../../common/harm/protections';
 
-// What is wrong with a cluster at the end of a step. `LabAdvisor` compares the learner's end with that of each solution.
+// What is wrong with a cluster at the end of a step. `LabAdvisor` compares the learner's end with each solution's.
 
 /** The topics that refuse writes with acks=all now. The cause is known if it came at `firstOffset` or later. */
 export function refusedWritesSince(view: StoredCluster, firstOffset: number): readonly Harm[] {
@@ -34,8 +34,9 @@ export function riskySettingsIn(view: StoredCluster): readonly RiskySetting[] {
     found.push({
       kind: 'throttle',
       warning: [
-        'A throttle is left: {0}. It can slow down the next broker that catches up. After a reassignment, --verify without --preserve-throttles removes it.',
-        throttle,
+        '{0} {1}',
+        ['A throttle is left: {0}. It can slow down the next broker that catches up.', throttle],
+        ['After a reassignment, --verify without --preserve-throttles removes it.'],
       ],
     });
   // No topic has an empty name, so it gets the default.
@@ -43,8 +44,9 @@ export function riskySettingsIn(view: StoredCluster): readonly RiskySetting[] {
     found.push({
       kind: 'unclean-default',
       warning: [
-        "{0}=true is left as the cluster's default. Each topic without its own value can lose acknowledged records in the next failure.",
-        uncleanElection,
+        '{0} {1}',
+        ["{0}=true is left as the cluster's default.", uncleanElection],
+        ['Each topic without its own value can lose acknowledged records in the next failure.'],
       ],
     });
   return found;

@@ -44,6 +44,7 @@ import type { FileDamage } from '../operator/fileDamage';
 import { earlyStartNote, failedStartNote } from '../operator/starts';
 import { commandsIn } from '../running/solutions';
 import { outlineOf } from '../verdict/callShape';
+import { shownSample } from '../verdict/shownSample';
 import type { AdvisedCommand, StepCommand } from '../verdict/stepCommands';
 import { mayBeOwnWay, momentOf } from '../verdict/stepMoment';
 import { answerPlaceholder, withoutBackticksAndFullStop } from './askLearner';
@@ -346,7 +347,7 @@ export class LabPrinter {
     return ['{0} {1}', advice, ['Find a repair: {0}', `kafka-lab explain ${topic}`]];
   }
 
-  /** A lab is a place to try things. So an outage that has ended, or a risky setting, only gets a remark on a terminal. */
+  /** A lab is a place to try things. So an ended outage or a risky setting only gets a remark on a terminal. */
   async printWarnings(step: Step): Promise<void> {
     this.printEarlyStart();
     const { advisor, folder } = this.attempt;
@@ -526,8 +527,9 @@ export class LabPrinter {
     this.printParts(parts);
   }
 
-  protected sampleLines({ expectedOutput }: ConsoleEntry): readonly string[] {
-    const lines = expectedOutput.split('\n').slice(0, -1);
+  protected sampleLines(entry: ConsoleEntry): readonly string[] {
+    const sample = keepsOldText(this.context) ? entry.expectedOutput : shownSample(entry);
+    const lines = sample.split('\n').slice(0, -1);
     return lines
       .flatMap((line) => fittedOutput(line, this.columns - codeIndent.length))
       .map((line) => codeIndent + line);

@@ -2,7 +2,7 @@ import { loadPaint, type Paint } from '../../../../base/text/paint';
 import type { Phrase } from '../../../../base/text/phrase';
 import { currentHost } from '../../../../host/host';
 import { type CliContext, CliExit } from '../../../common/command/context';
-import { canOfferShell, shellOffer } from '../../../common/command/hints/shellOffer';
+import { canOfferShell, isAtCoursePrompt, shellOffer } from '../../../common/command/hints/shellOffer';
 import { isBesideGuide } from '../../../common/command/printing/guide';
 import { isPrediction } from '../attempt/answers';
 import type { LabAttempt, StepResult } from '../attempt/labAttempt';
@@ -25,6 +25,8 @@ import { LabPrinter } from './printer';
 const menuRows = 4;
 /** A blank row, the footer and the prompt. */
 const footerRows = 3;
+/** A blank row, the progress, the offer, its keys and the prompt. */
+const offerRows = 5;
 
 /** The printer that fits the command's streams. Call its `show` before the command asks a question or ends. */
 export async function printerFor(context: CliContext, attempt: LabAttempt): Promise<LabPrinter> {
@@ -42,6 +44,8 @@ export class ScreenPrinter extends LabPrinter {
   private sections: string[][] = [[]];
   /** The text explains output above it, which the next section would push off the screen. */
   private explainsOutput = false;
+  /** The prompt of the course prints its next offer below the text. */
+  private precedesOffer = false;
   private hidesSamples = false;
   private hasFurtherPortion = false;
 
@@ -61,7 +65,8 @@ export class ScreenPrinter extends LabPrinter {
   override async show(question?: Question): Promise<void> {
     const { size, context } = this;
     const choices = question?.choices.map(({ text }) => `> ${text}`) ?? [];
-    const rowsBelow = choices.length > 0 ? menuRows + heightOf(choices, size) : 1;
+    const promptRows = this.precedesOffer ? offerRows : 1;
+    const rowsBelow = choices.length > 0 ? menuRows + heightOf(choices, size) : promptRows;
     const sections = this.sections.filter((lines) => lines.length > 0);
     const isOnePage = !this.explainsOutput && heightOf(sections.flat(), size) + rowsBelow <= size.rows;
     const pages = isOnePage
@@ -69,6 +74,7 @@ export class ScreenPrinter extends LabPrinter {
       : sections.flatMap((lines, index) => pagesOf(lines, size, index === sections.length - 1 ? rowsBelow : 1));
     this.sections = [[]];
     this.explainsOutput = false;
+    this.precedesOffer = false;
     if (await showPages(context, Number.isFinite(size.rows) ? pages : [pages.flat()], this.translate)) return;
     context.out(this.translate(['Show the step again: kafka-lab lab status']));
     throw new CliExit(0);
@@ -102,7 +108,9 @@ export class ScreenPrinter extends LabPrinter {
     );
     const shownWhenDone = [...explanationOf(step), ...step.shownWhenDone];
     const checkResults = this.showsGoalsOf(step) ? result.checkResults : [];
-    this.explainsOutput = shownWhenDone.length > 0;
+    // Our prompt checks the step at once, so the learner has not read the last command's output before the lab's end.
+    this.explainsOutput = shownWhenDone.length > 0 || (result.isLastStep && !canOfferShell());
+    this.precedesOffer = result.isLastStep && isAtCoursePrompt();
     return super.printChecks({ ...result, checkResults, answerResults }, { ...step, shownWhenDone });
   }
 

@@ -7,7 +7,9 @@ import { otherServer, otherTarget, otherValue, type Slip, unmatchedOption } from
 import type { StepCommands } from './stepCommands';
 import type { StepMoment } from './stepMoment';
 
-// The reasons for which a line can be wrong. That the lab's solution no longer fits is none.
+// The reasons for which the prompt calls a typed line wrong, such as a failed command or a stop of another broker than
+// the step names. A line is not wrong only because the lab's solution no longer works after it: a learner who moves a
+// replica with a plan of their own may still reach the goal.
 
 /** A typed line, and what it has done. */
 export interface JudgedLine {
@@ -19,7 +21,10 @@ export interface JudgedLine {
   readonly matches: readonly Match[];
 }
 
-/** A run that has failed, or that has changed another thing than the text names. A look at another topic is none. */
+/**
+ * Finds a run that has failed, or that has changed something other than the text names: `broker stop 3` in place of
+ * `broker stop 2`. A command that only shows another topic does not count.
+ */
 export function missIn({ matches, commands }: JudgedLine): Match | undefined {
   return matches.find(({ hasWorked, run, typed, position, slip }) => {
     const { state, isAsked } = commands.all[position]!;
@@ -30,7 +35,7 @@ export function missIn({ matches, commands }: JudgedLine): Match | undefined {
   });
 }
 
-/** It names nothing of a hidden solution, except its server. */
+/** Says what was wrong with the run. Of a command that the learner must find, it gives away only the server. */
 export function missPhrase({ commands }: JudgedLine, { run, slip, position }: Match): Phrase {
   if (run.problem === undefined) return slipPhrase(slip!);
   const failure: Phrase =
@@ -40,10 +45,18 @@ export function missPhrase({ commands }: JudgedLine, { run, slip, position }: Ma
     : failure;
 }
 
-/** A check that the line has broken for good. */
+/** The message of a check that can never pass again after this line, such as "no record lost" after a loss. */
 export function damageBy({ before, after }: JudgedLine): Phrase | undefined {
   const broken = after.brokenChecks.find(({ check }) => !before.brokenChecks.some((each) => each.check === check));
   return broken && ['{0}.', broken.message];
+}
+
+/** A learner may type `kafka-server-stop 1` for `kafka-lab broker stop 1`. The script prints nothing. */
+export function stopOfAllBrokers({ runs, before, after }: JudgedLine): Phrase | undefined {
+  const stopped = before.runningBrokers.filter((id) => !after.runningBrokers.includes(id));
+  const stops = runs.filter(({ words }) => shapeOf(words).tool === 'kafka-server-stop');
+  if (stops.length !== 1 || stopped.length < 2 || after.runningBrokers.length > 0) return undefined;
+  return ['kafka-server-stop has stopped every broker of the machine: {0}. It ignores a plain id.', stopped.join(', ')];
 }
 
 /** The lab's own text about a mistake that the line has made. */
@@ -53,7 +66,7 @@ export function hintAbout({ before, after }: JudgedLine): Hint | undefined {
   );
 }
 
-/** How a change differs from the commands that the step's text asks for. A task asks for none. */
+/** Says how a change differs from the step's command. Undefined in a task, whose text gives only the goal. */
 export function differenceFromText({ commands, runs, matches }: JudgedLine): Phrase | undefined {
   const run = runs.findLast(({ words }) => shapeOf(words).changes);
   if (!run) return undefined;

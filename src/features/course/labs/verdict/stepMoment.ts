@@ -1,3 +1,4 @@
+import { hasProcess, isBroker } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { resetStepRuns, stepRunsIn } from '../../../../storage/files/stepRuns';
 import { type CheckResult, evaluateCheck, isBrokenForGood, isConditionMet } from '../../../common/checks/check';
@@ -12,6 +13,7 @@ export interface StepMoment {
   readonly position: string;
   readonly nextOffset: number;
   readonly runCount: number;
+  readonly runningBrokers: readonly number[];
   readonly checks: readonly CheckResult[];
   /** The checks that no further command can make pass. */
   readonly brokenChecks: readonly CheckResult[];
@@ -30,6 +32,10 @@ export function momentOf(attempt: LabAttempt): StepMoment {
       position: positionOf(view),
       nextOffset: view.past.nextOffset(),
       runCount: stepRunsIn(folder.path)?.length ?? 0,
+      runningBrokers: view
+        .nodes()
+        .filter((node) => isBroker(node) && hasProcess(node))
+        .map(({ id }) => id),
       checks,
       brokenChecks: checks.filter(({ passed }, at) => !passed && isBrokenForGood(view, step.checks[at]!)),
       mistakeHints: step.hints.filter(

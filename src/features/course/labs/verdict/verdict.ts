@@ -6,7 +6,15 @@ import { OperatorJudge } from '../operator/operatorJudge';
 import { shapeOf, shapeOfCommand } from './callShape';
 import type { Match } from './matchRuns';
 import { isQuestionHeldBack } from './openQuestion';
-import { damageBy, differenceFromText, hintAbout, type JudgedLine, missIn, missPhrase } from './reasons';
+import {
+  damageBy,
+  differenceFromText,
+  hintAbout,
+  type JudgedLine,
+  missIn,
+  missPhrase,
+  stopOfAllBrokers,
+} from './reasons';
 import { type Remark, remarkOnDeadEnd, remarkOnMiss, remarkOnTypo, remarkOnValue } from './remarks';
 import { isSameCall } from './slips';
 import { noteAsRun, noteTypedLine, type StepCommand, StepCommands } from './stepCommands';
@@ -66,7 +74,7 @@ export class LineJudge {
       noteAsRun(attempt, line.commands.all[miss.position]!.text);
       return undefined;
     }
-    const [damage, difference] = [damageBy(line), differenceFromText(line)];
+    const [damage, difference] = [damageBy(line) ?? stopOfAllBrokers(line), differenceFromText(line)];
     const askedMiss = miss && line.commands.all[miss.position]!.isAsked ? missPhrase(line, miss) : undefined;
     const isMistake = Boolean(askedMiss ?? damage ?? hintAbout(line));
     const stuck = isMistake || difference ? await deadEndOf(attempt) : undefined;
@@ -164,7 +172,7 @@ async function isOtherChoice(
   );
 }
 
-/** Like `findDeadEnd`, but a session that has not ended yet is none. */
+/** Like `findDeadEnd`, but it finds nothing if the learner only has to wait, such as for a killed broker's session. */
 async function deadEndOf(attempt: LabAttempt): Promise<Stuck | undefined> {
   const stuck = await attempt.findDeadEnd();
   const onlyNeedsTime = stuck?.repair !== undefined && stuck.mistake === undefined;
