@@ -26,6 +26,7 @@ export const hasTablePrograms =
 export const hasAccessLists = versionOf('setfacl') !== '';
 export const hasZsh = versionOf('zsh') !== '';
 export const hasBats = versionOf('bats') !== '';
+export const hasShellcheck = versionOf('shellcheck') !== '';
 export const hasFish = versionOf('fish') !== '';
 
 /** Whether /dev/full exists. Every write to it fails as on a full disk. */

@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { consumerCommand, countRecords, producerCommand, Reader } from './realClusterPage';
+import { countRecords, create, producerCommand, Reader, readBusyTopic, withoutWarnings } from './realClusterPage';
 
 const { createCluster } = createRequire(import.meta.url)('kafka-lab');
 
@@ -8,15 +8,14 @@ const { createCluster } = createRequire(import.meta.url)('kafka-lab');
 const standIns = `
 pgrep() { ps -p "$ID" > /dev/null && echo "$ID"; }
 ps() { kafka-lab assert "broker $2 running" > /dev/null 2>&1 && echo "$2 java"; }
-kill() { kafka-lab broker stop "$1" > /dev/null; }
-writeLog() { mkdir -p logs/broker-$1; kafka-lab log $1 > logs/broker-$1/server.log; }
-[ -z "$ID" ] || writeLog "$ID"`;
+kill() { if [ "$1" = -KILL ]; then kafka-lab broker kill "$2"; else kafka-lab broker stop "$PID"; fi > /dev/null; }`;
+const writeLog = 'mkdir -p "logs/broker-$ID"; kafka-lab log "$ID" > "$LOG"';
 
 async function newReader(profile) {
   const brokerConfig = { 'auto.leader.rebalance.enable': false };
-  const cluster = await createCluster({ profile, seed: 7, clock: 'script', brokerConfig });
+  const cluster = await createCluster({ profile, brokers: 5, seed: 7, clock: 'script', brokerConfig });
   onTestFinished(cluster.close);
-  await cluster.shell('for id in 1 2 3; do kafka-lab broker config $id > server-$id.properties; done');
+  await cluster.shell('for id in 1 2 3 4 5; do kafka-lab broker config $id > server-$id.properties; done');
   await cluster.run('kafka-lab replication catch-up 45s');
   const load = { isOn: false, producers: 0 };
   // The clock moves only during a script, so a producer for each script writes all the time.
@@ -27,60 +26,93 @@ writer=$!
 sleep 1
 ${script}
 builtin kill $writer; wait $writer`;
-  const reader = new Reader(profile, async (script) => {
-    const id = /^ID=\d/m.exec(script)?.[0] ?? '';
-    const text = `exec 2>&1\n${id}\n${standIns}\n${load.isOn ? underLoad(script) : script}`;
-    return (await cluster.shell(text, { timeoutMs: 150_000 })).stdout;
+  const reader = new Reader(async (typed) => {
+    const script = typed.replace(reader.blocks.readLog, (block) => `${writeLog}\n${block}`);
+    const text = `exec 2>&1\n${standIns}\n${load.isOn ? underLoad(script) : script}`;
+    return withoutWarnings((await cluster.shell(text, { timeoutMs: 150_000 })).stdout);
   });
   return { cluster, reader, load };
 }
 
 describe.each(['4.3-kraft', '2.8-zk'])('the guide for a real cluster, on %s', (profile) => {
-  test('a topic without a replica to spare prevents the stop', async () => {
+  const hasZooKeeper = profile.endsWith('-zk');
+
+  test('a topic without a replica to spare prevents the stop, until it has more', async () => {
+    await (await newReader(profile)).reader.giveWeakTopicMoreReplicas();
+  });
+
+  test('one replica with a minimum of 2 is not healthy, and only 2.8 refuses its writes', async () => {
+    const output = await (await newReader(profile)).reader.meetMinimumAboveReplicas();
+    expect(output.includes('NotEnoughReplicasException')).toBe(hasZooKeeper);
+  });
+
+  test.each(['broker-api-versions', 'topics', ...(hasZooKeeper ? [] : ['metadata-quorum'])])(
+    'a failure of kafka-%s prevents the stop and the election',
+    async (tool) => {
+      const { cluster, reader } = await newReader(profile);
+      const { stop, electPreferred } = reader.blocks;
+      const failAfterOutput = `kafka-${tool}.sh() { kafka-${tool} "$@"; return 1; }`;
+      const output = await reader.typeAt(1, failAfterOutput, stop, electPreferred);
+      expect(output).toMatch(/ java\n(?:NO: Cannot .*\n){2}$/);
+      expect(await cluster.run("kafka-lab assert 'broker 1 running'")).toMatchObject({ exitCode: 0 });
+    },
+  );
+
+  test('the answer names ten partitions, and counts the others', async () => {
     const { reader } = await newReader(profile);
-    await reader.meetRiskyTopic('1:2', 'at-min-isr');
-    await reader.meetRiskyTopic('1', 'under-min-isr');
+    await reader.type(create('many', Array(12).fill('1').join(), 1));
+    expect(await reader.type('can_stop 1')).toMatch(/^(?:NO: many-\d+ needs more replicas.*\n){10}and 2 more\n$/);
   });
 
-  test('a look that fails prevents the stop and the election', async () => {
-    const { cluster, reader } = await newReader(profile);
-    const { findProcess, stopInKraft, stopInZooKeeper, findDisplaced, electPreferred } = reader.blocks;
-    const blocks = [findProcess, stopInKraft, stopInZooKeeper, findDisplaced, electPreferred];
-    const output = await reader.type('SERVERS=localhost:9999', 'ID=1', ...blocks);
-    expect(output.match(/^THE LOOK FAILED$/gm)).toHaveLength(8);
-    expect(output).not.toMatch(/^(?:none|gone)$/m);
-    expect(await cluster.run("kafka-lab assert 'brokers running 1,2,3'")).toMatchObject({ exitCode: 0 });
+  test('the tools may lack .sh', async () => {
+    const { reader } = await newReader(profile);
+    expect(await reader.type('kafka-topics.sh() { return 127; }', 'SUFFIX=', 'healthy')).toBe('yes\n');
   });
 
-  test('a broker that still catches up prevents the next stop', async () => {
+  test('a broker that has just crashed, or still catches up, prevents the next stop', async () => {
     const { reader, load } = await newReader(profile);
     await reader.createBusyTopic();
+    await reader.meetCrashedBroker();
     load.isOn = true;
-    expect(await reader.tryToStop(1)).toMatch(/^gone$/m);
-    await reader.type('FILE=server-1.properties', reader.blocks.start, 'sleep 15');
-    expect(await reader.tryToStop(2)).not.toMatch(/^gone$/m);
+    expect(await reader.typeAt(1, reader.blocks.stop)).toMatch(/^gone$/m);
+    await reader.typeAt(1, reader.blocks.start, 'sleep 15');
+    expect(await reader.typeAt(2, reader.blocks.stop)).toMatch(/has 2 of 3 in sync.*\n$/);
   });
 
-  test('a restart of all brokers, an election and a new setting lose no acknowledged record', async () => {
+  test('a restart of the brokers, an election and a new setting lose no acknowledged record', async () => {
     const { cluster, reader, load } = await newReader(profile);
     await reader.createBusyTopic();
     load.isOn = true;
-    for (const id of [1, 2, 3]) expect(await reader.restart(id)).toContain('Topic: orders');
+    for (const id of [1, 2, 3]) expect(await reader.restart(id)).toContain('has 2 of 3 in sync');
     await reader.giveLeadershipBack();
     await reader.changeSetting();
     load.isOn = false;
-    const counts = countRecords(await reader.type('cat written.json'), await reader.type(consumerCommand));
+    const counts = countRecords(await reader.type('cat written.json'), await reader.type(readBusyTopic));
     expect(counts.acknowledged).toBeGreaterThan(3 * 45 * 5);
     expect(counts.lost).toBe(0);
     expect(counts.exceptions.filter((name) => name !== 'NotLeaderOrFollowerException')).toEqual([]);
     expect(await cluster.run("kafka-lab assert 'happened outage none'")).toMatchObject({ exitCode: 0 });
   });
 
+  test("a topic's name for a broker's setting has no effect, and blocks the next change in 2.8", async () => {
+    const nextChange = await (await newReader(profile)).reader.useWrongNameForBroker();
+    expect(nextChange.startsWith('Completed')).toBe(!hasZooKeeper);
+  });
+
   test('the start of the last replica ends an outage without a loss', async () => {
     await (await newReader(profile)).reader.endOutageSafely();
   });
 
-  test('the unclean election ends an outage, and loses a record', async () => {
-    await (await newReader(profile)).reader.endOutageUncleanly();
+  test('the unclean election takes the best replica, although a stale leader comes first', async () => {
+    const { reader } = await newReader(profile);
+    await reader.loseLastLeader();
+    await reader.electBestReplica();
   });
 });
+
+test.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])(
+  'the tools of %s get the file for TLS or SASL',
+  async (profile) => {
+    await (await newReader(profile)).reader.useClientFile();
+  },
+);

@@ -3,11 +3,13 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { originalsIn } from '../../src/features/course/labs/catalog/labCatalog';
 import { labNumber, readTracks } from '../../src/features/course/labs/catalog/tracks';
+import { spawnSync } from '../childProcess.mjs';
+import { hasShellcheck } from '../machine';
 import { projectFolder } from '../process/sandbox';
 import { tokensOf } from './pageExamples';
-import { blocksOf, page } from './realClusterPage';
+import { blocksOf, namedBlocks, page, referencePage } from './realClusterPage';
 
-const koreanPage = page.replace('.md', '.ko.md');
+const inKorean = (path) => path.replace('.md', '.ko.md');
 const labsFolder = join(projectFolder, 'fixtures/labs');
 
 /** The commands in the first column of the page's last table. */
@@ -28,13 +30,25 @@ function commandsInLab(text) {
 const missingIn = (path, commands) =>
   commands.filter((command) => !commandsInTable(path).some((row) => `${command} `.startsWith(`${row} `)));
 
-test('the Korean page has the same commands', () => {
-  expect(blocksOf(koreanPage)).toEqual(blocksOf(page));
-  expect(commandsInTable(koreanPage)).toEqual(commandsInTable(page));
+test('the Korean pages have the same commands', () => {
+  for (const path of [page, referencePage]) expect(blocksOf(inKorean(path))).toEqual(blocksOf(path));
+  expect(commandsInTable(inKorean(page))).toEqual(commandsInTable(page));
+});
+
+test.runIf(hasShellcheck)('shellcheck finds nothing in the functions, or in all blocks together', () => {
+  // SC2009 recommends pgrep, which does not show the user of a process.
+  const check = (input) =>
+    spawnSync('shellcheck', ['--shell=bash', '--exclude=SC2009', '-'], { input, encoding: 'utf8' });
+  const { functions, useSystemd, useSignal, ...common } = namedBlocks();
+  expect(check(functions.replace('"$SERVERS"', '$SERVERS')).stdout).toContain('SC2086');
+  expect(check(functions)).toMatchObject({ stdout: '', status: 0 });
+  // The reader defines stop_broker and start_broker in only one of the two ways.
+  for (const way of [useSystemd, useSignal])
+    expect(check([functions, way, ...Object.values(common)].join('\n'))).toMatchObject({ stdout: '', status: 0 });
 });
 
 test('the commands fit into a terminal of 80 columns, and need no kafka-lab', () => {
-  const lines = blocksOf(page).flatMap((block) => block.split('\n'));
+  const lines = Object.values(namedBlocks()).flatMap((block) => block.split('\n'));
   expect(lines.filter((line) => line.length > 76 || line.includes('kafka-lab'))).toEqual([]);
 });
 

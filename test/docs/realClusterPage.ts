@@ -1,147 +1,214 @@
-// Follows docs/guide/real-cluster.md, with the page's own commands, on a simulated or a real cluster.
+// Follows docs/guide/real-cluster.md and its reference, with their own commands, on a simulated or a real cluster.
 import { expect } from 'vitest';
 import { tokensOf } from './pageExamples';
 
 export const page = 'docs/guide/real-cluster.md';
+export const referencePage = 'docs/reference/real-cluster.md';
 
 export const blocksOf = (path: string): string[] =>
   tokensOf(path).flatMap((token) => (token.type === 'code' ? token.text : []));
 
-/** A name for each block of the page, from top to bottom. The tests replace the blocks with example values. */
+/** A name for each block of the two pages, from top to bottom. The tests replace the blocks with example values. */
 const blockNames = [
   ...['exampleServers', 'functions'],
-  ...[
-    'exampleBroker',
-    'lookBeforeStop',
-    'findProcess',
-    'stopInKraft',
-    'stopInZooKeeper',
-    'start',
-    'readLog',
-    'awaitIsr',
-  ],
+  ...['listNodes', 'exampleFiles', 'findProcess', 'useSystemd', 'useSignal', 'edit', 'stop', 'start', 'readLog'],
+  'awaitIsr',
+  ...['examplePlan', 'executePlan', 'verifyPlan'],
   ...['exampleSetting', 'readSetting', 'changeSetting', 'checkSetting'],
-  ...['findDisplaced', 'electPreferred', 'checkLeaders'],
-  ...['findOutage', 'startLastReplica', 'awaitLeader', 'examplePartition', 'electUnclean'],
+  ...['electPreferred', 'checkLeaders'],
+  ...['askQuorum', 'findOutage', 'awaitHealth'],
+  ...['examplePartition', 'copyAndCompare', 'exampleOrder', 'putBestFirst', 'electUnclean'],
 ];
 
-function namedBlocks(): Record<string, string> {
-  const blocks = blocksOf(page);
+export function namedBlocks(): Record<string, string> {
+  const blocks = [page, referencePage].flatMap(blocksOf);
   expect(blocks).toHaveLength(blockNames.length);
   return Object.fromEntries(blockNames.map((name, index) => [name, blocks[index]!]));
 }
 
 const servers = 'localhost:9092,localhost:9093,localhost:9094';
 const bootstrap = `--bootstrap-server ${servers}`;
-const create = (topic: string, replicas: string, minimum: number) =>
-  `kafka-topics.sh ${bootstrap} --create --topic ${topic} --replica-assignment ${replicas} ` +
-  `--config min.insync.replicas=${minimum}`;
+export const create = (topic: string, replicas: string, minimum: number) =>
+  `kafka topics --create --topic ${topic} --replica-assignment ${replicas} --config min.insync.replicas=${minimum}`;
+/** Prints nothing if the record is acknowledged. */
+export const write = (topic: string, value: string) =>
+  `echo ${value} | kafka console-producer --topic ${topic} --request-required-acks -1`;
+const until = (condition: string) => `until ${condition}; do sleep 2; done > /dev/null 2>&1`;
+const untilDescribed = (topic: string, pattern: string) =>
+  until(`kafka topics --describe --topic ${topic} | grep -E '${pattern}'`);
 
-/** The reader's terminal. Its folder has server-ID.properties and logs/broker-ID/server.log. */
+/** A tool warns of each bootstrap server that does not answer at once, and of deprecated options. */
+export const withoutWarnings = (output: string) => output.replaceAll(/^(?:\[.*?\] WARN |.* deprecated ).*\n/gm, '');
+
+/** The reader's terminal, at five brokers. Its folder has server-ID.properties and logs/broker-ID/server.log. */
 export class Reader {
   readonly blocks = namedBlocks();
-  private readonly stopBlock: string;
 
   /** @param shell runs a script in a new shell, and returns both of its streams */
-  constructor(
-    profile: string,
-    private readonly shell: (script: string) => Promise<string>,
-  ) {
-    this.stopBlock = this.blocks[profile.endsWith('-zk') ? 'stopInZooKeeper' : 'stopInKraft']!;
-  }
+  constructor(private readonly shell: (script: string) => Promise<string>) {}
 
   type(...lines: readonly string[]): Promise<string> {
     return this.shell([`SERVERS=${servers}`, this.blocks.functions, ...lines].join('\n'));
   }
 
-  private typeAt(id: number, ...lines: readonly string[]): Promise<string> {
-    return this.type(`ID=${id} FILE=$PWD/server-${id}.properties LOG=logs/broker-${id}/server.log`, ...lines);
+  typeAt(id: number, ...lines: readonly string[]): Promise<string> {
+    const files = `FILE=$PWD/server-${id}.properties LOG=logs/broker-${id}/server.log`;
+    return this.type(files, this.blocks.findProcess!, this.blocks.useSignal!, ...lines);
   }
 
-  tryToStop(id: number): Promise<string> {
-    return this.typeAt(id, this.blocks.findProcess!, this.stopBlock);
+  /** Stops a broker without asking `can_stop`. */
+  signal(id: number, signal: 'TERM' | 'KILL', ...linesAfterwards: readonly string[]): Promise<string> {
+    return this.typeAt(id, `kill -${signal} "$PID"`, until('! ps -p "$PID"'), ...linesAfterwards);
   }
 
-  /** Expects that a topic with a minimum of 2 on these replicas prevents a stop, and that no other list shows it. */
-  async meetRiskyTopic(replicas: string, list: string): Promise<void> {
-    await this.type(create('risky', replicas, 2), `until look --${list}-partitions | grep risky; do sleep 1; done`);
-    expect(await this.type('empty look --under-replicated-partitions')).toBe('none\n');
-    const output = await this.tryToStop(1);
-    expect(output.match(/Topic: risky/g)).toHaveLength(1);
-    expect(output).not.toMatch(/^gone$/m);
-    const deletion = `kafka-topics.sh ${bootstrap} --delete --topic risky`;
-    await this.type(deletion, 'until empty risks; do sleep 1; done');
+  /** Starts brokers, and waits until they answer. */
+  async start(...ids: readonly number[]): Promise<void> {
+    for (const id of ids) await this.typeAt(id, this.blocks.start!);
+    for (const id of ids) await this.type(until(`kafka broker-api-versions | grep '(id: ${id} .*-> ($'`));
+  }
+
+  async giveWeakTopicMoreReplicas(): Promise<void> {
+    const { stop, examplePlan, executePlan, verifyPlan } = this.blocks;
+    await this.type(create('weak', '2:1', 2), untilDescribed('weak', 'Isr: 2,1'), until('can_stop 3'));
+    const refusal = await this.typeAt(1, until('can_stop 1 | grep weak'), stop!);
+    expect(refusal).toMatch(/\nNO: weak-0 needs more replicas. Waiting will not help.\n$/);
+    const verified = until(`${verifyPlan} | grep 'Clearing broker-level throttle'`);
+    await this.type(examplePlan!.replace('orders', 'weak'), executePlan!, verified, until('can_stop 1'));
+    const described = await this.type('kafka topics --describe --topic weak');
+    expect(described).toContain('Leader: 2\tReplicas: 2,1,3');
+    expect(described).not.toMatch(/throttled.replicas=\d/);
+    await this.deleteTopic('weak');
+  }
+
+  /** Returns the output of a write to the topic's one replica. */
+  async meetMinimumAboveReplicas(): Promise<string> {
+    await this.type(create('single', '1', 2), untilDescribed('single', 'Leader: 1'));
+    expect(await this.type('healthy')).toBe('NO: single-0 needs more replicas. Waiting will not help.\n');
+    const output = await this.type(write('single', 'one'));
+    await this.deleteTopic('single');
+    return output;
+  }
+
+  deleteTopic(topic: string): Promise<string> {
+    return this.type(`kafka topics --delete --topic ${topic}`, until(`! kafka topics --list | grep ${topic}`));
   }
 
   createBusyTopic(): Promise<string> {
-    return this.type(create('orders', '1:2:3,2:3:1,3:1:2', 2), 'until empty risks; do sleep 1; done');
+    return this.type(create('orders', '1:2:3,2:3:1,3:1:2', 2), untilDescribed('orders', 'Leader: 3'), until('healthy'));
   }
 
   /** Returns the output of the wait for the ISR. */
   async restart(id: number): Promise<string> {
-    const { lookBeforeStop, start, readLog, awaitIsr } = this.blocks;
-    expect(await this.typeAt(id, lookBeforeStop!)).toMatch(/^(?:.*\(id: \d .*\n){3}none\n$/);
-    await this.typeAt(id, 'echo replica.lag.time.max.ms=20000 >> "$FILE"');
-    expect(await this.tryToStop(id)).toMatch(/\nnone\ngone\n$/);
-    const waited = await this.typeAt(id, start!, awaitIsr!);
-    expect(waited).toMatch(/\nnone\n$/);
-    expect(await this.typeAt(id, readLog!)).toMatch(/started/);
-    const describe = `kafka-configs.sh ${bootstrap} --broker ${id} --describe --all`;
-    expect(await this.type(describe)).toContain(' replica.lag.time.max.ms=20000 ');
+    const { edit, stop, start, readLog, awaitIsr } = this.blocks;
+    const dropFinalNewline = 'text=$(cat "$FILE"); printf %s "$text" > "$FILE"';
+    expect(await this.typeAt(id, dropFinalNewline, edit!)).toMatch(/^> auto.create.topics.enable=false$/m);
+    // On a busy machine, a voter can be late for a moment. The reader then asks again.
+    await expect.poll(() => this.typeAt(id, stop!), { timeout: 600_000 }).toMatch(/\nyes\ngone\n$/);
+    const waited = await this.typeAt(id, start!, awaitIsr!, readLog!);
+    expect(waited).toMatch(/^yes$/m);
+    expect(waited.match(/started/g)).toHaveLength(1);
+    const settings = await this.type(`kafka configs --broker ${id} --describe --all`);
+    expect(settings).toContain(' auto.create.topics.enable=false ');
     return waited;
   }
 
+  /** Expects that each tool accepts the option for CLIENT_FILE, and reads the file. */
+  async useClientFile(): Promise<void> {
+    const { electPreferred } = this.blocks;
+    const accepted = await this.type('echo client.id=reader > c.properties', 'CLIENT_FILE=c.properties', 'healthy');
+    expect(accepted).toBe('yes\n');
+    expect(await this.type('CLIENT_FILE=c.properties', `${electPreferred}; echo "exit $?"`)).toMatch(/^exit 0$/m);
+    expect(await this.type('CLIENT_FILE=missing.properties', 'healthy')).toMatch(/^NO: Cannot list the brokers/m);
+  }
+
   async giveLeadershipBack(): Promise<void> {
-    const { findDisplaced, electPreferred, checkLeaders } = this.blocks;
-    const output = await this.type(findDisplaced!, electPreferred!, 'sleep 5', checkLeaders!);
-    expect(output).toMatch(/Partition: 2\tLeader: [12]\t.*\nnone\nSuccessfully completed .*\nnone\n$/s);
+    const { electPreferred, checkLeaders } = this.blocks;
+    expect(await this.type(checkLeaders!)).toMatch(/Partition: 2\tLeader: [12]\t.*\n[12] of 3 have/);
+    const output = await this.type(electPreferred!, 'sleep 5', checkLeaders!);
+    expect(output).toMatch(/^yes\n.*Successfully completed .*\n3 of 3 have their preferred leader\n$/s);
   }
 
   async changeSetting(): Promise<void> {
     const { exampleSetting, readSetting, changeSetting, checkSetting } = this.blocks;
     const output = await this.type(exampleSetting!, readSetting!, changeSetting!, 'sleep 2', checkSetting!);
-    expect(output).toMatch(/^ +max.message.bytes=1048588 .*Completed .* max.message.bytes=2097152 .*\nnone\n$/s);
+    expect(output).toMatch(/^ +max.message.bytes=1048588 .*Completed .* max.message.bytes=2097152 .*\nyes\n$/s);
   }
 
-  /** Leaves the topic without a leader. Broker 3 runs and has the record "one". Only broker 2 also has "two". */
-  private async causeOutage(topic: string): Promise<void> {
-    const write = (value: string) =>
-      `echo ${value} | kafka-console-producer.sh ${bootstrap} --topic ${topic} --request-required-acks -1`;
-    const stopAnyway = (id: number) => this.typeAt(id, this.blocks.findProcess!, 'kill "$PID" && gone');
-    await this.type(create(topic, '2:3', 1), write('one'));
-    await stopAnyway(3);
-    await this.type(write('two'));
-    await stopAnyway(2);
-    await this.typeAt(3, this.blocks.start!, 'until brokers | grep "(id: 3 "; do sleep 2; done');
-    expect(await this.type(this.blocks.findOutage!)).toMatch(
-      new RegExp(`Topic: ${topic}\t.*Leader: none.*(Isr|Elr): 2`),
-    );
+  /** Gives a broker the name of a topic's setting. Returns the answer to the next change of that broker. */
+  async useWrongNameForBroker(): Promise<string> {
+    const { exampleSetting, readSetting, changeSetting } = this.blocks;
+    const forBroker = (block: string) => block.replace('--topic "$TOPIC"', '--broker 1');
+    const [read, change] = [forBroker(readSetting!), forBroker(changeSetting!)];
+    const output = await this.type(exampleSetting!, read, change, 'sleep 2', read);
+    expect(output).toMatch(/^Completed .*\n +max.message.bytes=null sensitive=true .*\n$/);
+    const rightName = 'KEY=log.retention.ms VALUE=999999999';
+    const nextChange = await this.type(rightName, change);
+    const removal = 'kafka configs --broker 1 --alter --delete-config max.message.bytes';
+    const repaired = await this.type(removal, 'sleep 2', rightName, change, 'sleep 2', read);
+    expect(repaired).toMatch(/^(?:Completed .*\n){2} +log.retention.ms=999999999 /);
+    return nextChange;
   }
 
-  private read(topic: string): Promise<string> {
-    const options = `--topic ${topic} --partition 0 --offset earliest --timeout-ms 15000`;
-    return this.type(`kafka-console-consumer.sh ${bootstrap} ${options} 2> /dev/null`);
+  async meetCrashedBroker(): Promise<void> {
+    const output = await this.signal(3, 'KILL', 'can_stop 1');
+    expect(output).toMatch(/\(id: 3 .*-> ERROR.*\nNO: A listed broker does not answer/);
+    await this.type(untilDescribed('orders', 'Partition: 2.Leader: 1'), until('healthy'));
+    expect(await this.type('can_stop 1')).toMatch(/^NO: (?:Only 1 of 3 voters|orders-0 has 2 of 3 in sync)/);
+    await this.start(3);
+    await this.type(until('can_stop 3'));
   }
 
+  /** Broker 5 runs and has the record "one". Only broker 4 also has "two". */
   async endOutageSafely(): Promise<void> {
-    await this.causeOutage('kept');
-    expect(await this.typeAt(2, this.blocks.startLastReplica!, this.blocks.awaitLeader!)).toMatch(/none\n$/);
-    expect(await this.read('kept')).toBe('one\ntwo\n');
-    await this.typeAt(2, this.blocks.awaitIsr!);
+    const { findOutage, start, awaitHealth } = this.blocks;
+    await this.type(create('kept', '4:5', 1), write('kept', 'one'));
+    await this.signal(5, 'TERM', write('kept', 'two'));
+    await this.signal(4, 'TERM');
+    await this.start(5);
+    await this.type(untilDescribed('kept', 'Leader: none'));
+    expect(await this.type(findOutage!)).toMatch(/^NO: kept-0 has no leader.*\n\tTopic: kept\t.*(?:Isr|Elr): 4/);
+    expect(await this.typeAt(4, start!, awaitHealth!)).toMatch(/yes\n$/);
+    expect(await this.type(readCommand('kept', 0))).toBe('one\ntwo\n');
+    await this.deleteTopic('kept');
   }
 
-  async endOutageUncleanly(): Promise<void> {
-    await this.causeOutage('cut');
-    const output = await this.type('TOPIC=cut PARTITION=0', this.blocks.electUnclean!);
-    expect(output).toMatch(/Successfully completed leader election \(UNCLEAN\).*Leader: 3/s);
-    expect(await this.read('cut')).toBe('one\n');
+  /**
+   * Broker 4 comes first and has the longest log, with records that no other broker got. Broker 5 has the
+   * acknowledged records "one" and "two". The last leader, broker 3, is dead.
+   */
+  async loseLastLeader(): Promise<void> {
+    await this.type(create('cut', '4:5:3', 2), write('cut', 'one'));
+    for (const id of [5, 3]) await this.signal(id, 'TERM');
+    await this.type('seq 3 | kafka console-producer --topic cut --request-required-acks 1');
+    await this.signal(4, 'TERM');
+    await this.start(5, 3);
+    // Kafka 4 needs no election here, because broker 3 is in Elr.
+    await this.type('TOPIC=cut PARTITION=0', this.blocks.electUnclean!, untilDescribed('cut', 'Isr: (3,5|5,3)'));
+    await this.type(write('cut', 'two'));
+    await this.signal(5, 'KILL', untilDescribed('cut', 'Leader: 3.*Isr: 3(\t|$)'));
+    await this.signal(3, 'KILL', untilDescribed('cut', 'Leader: none'));
+    await this.start(4, 5);
+    expect(await this.type(this.blocks.findOutage!)).toMatch(/^NO: cut-0 has no leader/);
+  }
+
+  async electBestReplica(): Promise<void> {
+    const { putBestFirst, electUnclean, awaitHealth } = this.blocks;
+    const partition = 'TOPIC=cut PARTITION=0';
+    expect(await this.type(partition, 'BEST_FIRST=5,4,3', putBestFirst!)).toContain('Unknown broker id 3');
+    expect(await this.type(partition, 'BEST_FIRST=5,4', putBestFirst!)).toContain('Leader: none\tReplicas: 5,4,3');
+    expect(await this.type(partition, electUnclean!)).toContain('Successfully completed leader election (UNCLEAN)');
+    await this.type(awaitHealth!, untilDescribed('cut', 'Leader: 5.Replicas: 5,4.Isr'));
+    expect(await this.type(readCommand('cut', 0))).toBe('one\ntwo\n');
   }
 }
 
 /** This producer does not retry, so its output shows each write that a change of leader has hit. */
 export const producerCommand = `kafka-verifiable-producer.sh ${bootstrap} --topic orders --acks -1`;
-const wholeTopic = '--topic orders --from-beginning --timeout-ms 30000';
-export const consumerCommand = `kafka-console-consumer.sh ${bootstrap} ${wholeTopic} 2> /dev/null`;
+
+/** It uses no group, whose topic Kafka would place on random brokers. */
+const readCommand = (topic: string, partition: number) =>
+  `kafka console-consumer --topic ${topic} --partition ${partition} --offset earliest --timeout-ms 15000 2> /dev/null`;
+export const readBusyTopic = [0, 1, 2].map((partition) => readCommand('orders', partition)).join('\n');
 
 /** Compares the output of the producer with that of the consumer. */
 export function countRecords(written: string, read: string) {

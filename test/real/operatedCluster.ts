@@ -40,23 +40,25 @@ const guardedKill = `kill() {
   builtin kill "$@"
 }`;
 
-/** A plain server.properties for broker 1, 2 or 3. */
+/** A plain server.properties. With KRaft, the brokers 1, 2 and 3 are also the controllers. */
 export function brokerFile(profile: ProfileId, id: number): string {
-  const ofMode = profile.endsWith('-zk')
-    ? [`broker.id=${id}`, 'zookeeper.connect=localhost:2181', 'zookeeper.connection.timeout.ms=60000']
-    : [
-        `node.id=${id}`,
-        'process.roles=broker',
-        'controller.quorum.voters=101@localhost:19092',
-        'controller.listener.names=CONTROLLER',
-      ];
-  return [...ofMode, `listeners=PLAINTEXT://localhost:${9091 + id}`, ''].join('\n');
+  const listener = `listeners=PLAINTEXT://localhost:${9091 + id}`;
+  if (profile.endsWith('-zk'))
+    return `broker.id=${id}\nzookeeper.connect=localhost:2181\nzookeeper.connection.timeout.ms=60000\n${listener}\n`;
+  const isVoter = id <= 3;
+  return `node.id=${id}
+process.roles=${isVoter ? 'broker,controller' : 'broker'}
+controller.quorum.voters=1@localhost:19092,2@localhost:19093,3@localhost:19094
+controller.listener.names=CONTROLLER
+${listener}${isVoter ? `,CONTROLLER://localhost:${19091 + id}` : ''}
+`;
 }
 
 /**
  * A real cluster that a script operates with Kafka's commands, with or without `.sh`. Its folder has
- * server-ID.properties and logs/broker-ID/server.log. It also has ZooKeeper, or the one controller that the brokers'
- * files name. The data is always in the folder, whatever `log.dirs` says. It needs a network namespace of its own.
+ * server-ID.properties and logs/broker-ID/server.log. It also has ZooKeeper, or the controllers that the brokers' files
+ * name: combined nodes, or one of its own. The data is always in the folder data-ID, whatever `log.dirs` says. It needs
+ * a network namespace of its own.
  */
 export class OperatedCluster {
   readonly folder = realpathSync(mkdtempSync(join(tmpdir(), 'kafka-lab-operated-')));
@@ -86,7 +88,7 @@ export class OperatedCluster {
 ${this.profile.endsWith('-zk') ? this.prepareZooKeeper() : this.prepareKraft(files[0]!, ids)}
 for id in ${ids.join(' ')}; do kafka-server-start -daemon "$PWD/server-$id.properties"; done
 for id in ${ids.join(' ')}; do
-  until grep -Eq 'Server.* started' logs/broker-$id/server.log; do
+  until grep -Eq 'Kafka Server started|KafkaServer id=.*] started' logs/broker-$id/server.log; do
     compgen -G "pids/broker-$id.*" > /dev/null || { tail -n 30 logs/*/server.log; exit 1; }
     sleep 1
   done
@@ -127,8 +129,9 @@ done`);
     return 'launch zookeeper zookeeper-server-start zookeeper.properties';
   }
 
-  /** Returns the commands that format all disks and start the controller. */
+  /** Returns the commands that format all disks and start the controller, if it is no broker. */
   private prepareKraft(firstFile: string, brokerIds: readonly number[]): string {
+    if (firstFile.includes('process.roles=broker,controller')) return formatCommands(brokerIds);
     const [voters, id, address] = /^controller\.quorum\.voters=(\d+)@([^,\s]+)$/m.exec(firstFile) ?? [];
     if (voters === undefined) throw new Error('controller.quorum.voters must name one controller');
     const lines = [`node.id=${id}`, 'process.roles=controller', voters, `listeners=CONTROLLER://${address}`];
@@ -138,10 +141,13 @@ done`);
       `server-${id}.properties`,
       [...lines, 'controller.listener.names=CONTROLLER', ...rebalance, ''].join('\n'),
     );
-    return `for id in ${id} ${brokerIds.join(' ')}; do
+    return `${formatCommands([Number(id), ...brokerIds])}\nkafka-server-start -daemon server-${id}.properties`;
+  }
+}
+
+function formatCommands(ids: readonly number[]): string {
+  return `for id in ${ids.join(' ')}; do
   { cat server-$id.properties; echo; echo "log.dirs=$PWD/data-$id"; } > format.properties
   kafka-storage format -t ${clusterId} -c format.properties
-done
-kafka-server-start -daemon server-${id}.properties`;
-  }
+done`;
 }

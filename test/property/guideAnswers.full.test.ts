@@ -1,0 +1,53 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { namedBlocks, page } from '../docs/realClusterPage';
+import { isLong, printFigure } from '../long';
+import { projectFolder } from '../process/sandbox';
+import { seed } from '../seed';
+import { exceptions, judge, situations } from './guideAnswers';
+
+/** These trust Kafka's lists, which miss a broker that has just crashed, and are stale without a quorum. */
+const trustingFunctions = `
+empty() { list=$(kafka-topics --bootstrap-server $SERVERS --describe --$1-partitions) && [ -z "$list" ]; }
+can_stop() { empty under-replicated && empty at-min-isr && empty under-min-isr; }
+healthy() { empty unavailable && empty under-min-isr; }`;
+
+const runs = isLong ? 2000 : 150;
+const timeout = isLong ? 3_600_000 : 600_000;
+
+test.each([
+  ['canStop', 'a broker has just crashed', ({ steps }) => /broker kill \d+$/.test(steps.at(-1))],
+  [
+    'healthy',
+    'the majority is lost',
+    ({ options, steps }) => options.combined && /kill.*kill.*sleep/.test(steps.at(-1)),
+  ],
+])('the search finds the wrong yes of a trusting %s if %s', { timeout }, async (question, _, isOfKind) => {
+  for (const situation of fc.sample(situations, { numRuns: 2000, seed }).filter(isOfKind))
+    if ((await judge(trustingFunctions, situation))[question] === 'wrong yes') return;
+  expect.fail(`no wrong yes with the seed ${seed}`);
+});
+
+test('the guide names each exception', () => {
+  const text = readFileSync(join(projectFolder, page), 'utf8').replaceAll('\n', ' ');
+  for (const sentence of Object.values(exceptions)) expect(text).toContain(sentence);
+});
+
+test("the guide's functions say no wrong yes", { timeout }, async () => {
+  const { functions } = namedBlocks();
+  const counts = { healthy: {}, canStop: {} };
+  const wrong = [];
+  for (const situation of fc.sample(situations, { numRuns: runs, seed })) {
+    for (const [question, verdict] of Object.entries(await judge(functions, situation))) {
+      counts[question][verdict] = (counts[question][verdict] ?? 0) + 1;
+      if (['wrong yes', 'no without a reason'].includes(verdict))
+        wrong.push(`${verdict} of ${question}: ${JSON.stringify(situation)}`);
+    }
+  }
+  printFigure(`the guide's answers in ${runs} clusters: ${JSON.stringify(counts)}`);
+  expect(wrong, `seed ${seed}`).toEqual([]);
+  // Functions that always say no would pass too.
+  for (const ofQuestion of Object.values(counts)) expect(ofQuestion['true yes']).toBeGreaterThan(runs / 5);
+});

@@ -1,0 +1,170 @@
+// Asks `can_stop` and `healthy` on random simulated clusters, and tries whether each yes was true.
+import { createRequire } from 'node:module';
+import { isDeepStrictEqual } from 'node:util';
+import fc from 'fast-check';
+import { profiles } from '../../src/base/profiles/profiles';
+
+const { createCluster } = createRequire(import.meta.url)('kafka-lab');
+
+/** The guide names both under "What they cannot see". */
+export const exceptions = {
+  stalledFollower: 'A follower that has stopped copying stays in the ISR',
+  lateVoter: 'A controller that has died counts as up to date for 2 s',
+};
+
+const topicNames = ['PAYMENT_FAILED', 'orders', 'ERROR'];
+const replicasOn = (ids, minLength, maxLength) => fc.shuffledSubarray(ids, { minLength, maxLength });
+
+function topicsOn(ids) {
+  const partitionsWith = (count) => fc.array(replicasOn(ids, count, count), { minLength: 1, maxLength: 2 });
+  const usual = fc.record({ partitions: partitionsWith(3), minimum: fc.constantFrom(2, 2, 1, undefined) });
+  const weak = fc.record({
+    partitions: fc.constantFrom(1, 2).chain(partitionsWith),
+    minimum: fc.constantFrom(1, 2, undefined),
+  });
+  return fc.array(fc.oneof({ arbitrary: usual, weight: 4 }, weak), { minLength: 1, maxLength: topicNames.length });
+}
+
+function stepsOn(ids, { hasZooKeeper, combined }) {
+  const withId = (among, ...commands) =>
+    fc.tuple(fc.constantFrom(...commands), fc.constantFrom(...among)).map(([text, id]) => text.replaceAll('ID', id));
+  const crash = withId(ids, 'kafka-lab broker kill ID', 'kafka-lab broker kill ID; sleep 30');
+  const twoCrashes = replicasOn(ids, 2, 2).map(
+    ([first, second]) => `kafka-lab broker kill ${first}; sleep 30; kafka-lab broker kill ${second}; sleep 600`,
+  );
+  const catchUp = withId(
+    ids,
+    `kafka-lab broker stop ID; kafka-lab produce ${topicNames[0]} x; kafka-lab broker start ID`,
+  );
+  const ofControllers = withId([101, 102, 103], 'kafka-lab controller kill ID', 'kafka-lab controller stop ID');
+  const ofQuorum = combined ? twoCrashes : ofControllers;
+  const ofZooKeeper = fc.constantFrom('kafka-lab zookeeper kill', 'kafka-lab zookeeper start');
+  const plan = (replicas) =>
+    JSON.stringify({ version: 1, partitions: [{ topic: topicNames[0], partition: 0, replicas }] });
+  const step = fc.oneof(
+    crash,
+    catchUp,
+    hasZooKeeper ? ofZooKeeper : ofQuorum,
+    withId(ids, 'kafka-lab broker stop ID', 'kafka-lab broker restart ID', 'kafka-lab broker start --all'),
+    withId(ids, 'kafka-lab fault slow-follower ID', 'kafka-lab fault pause ID', 'kafka-lab fault clear'),
+    fc.constantFrom('sleep 1', 'sleep 5', 'sleep 20', 'sleep 600'),
+    fc.constantFrom(...topicNames).map((topic) => `kafka-lab produce ${topic} x --acks 1`),
+    replicasOn(ids, 2, 3).map(
+      (replicas) =>
+        `echo '${plan(replicas)}' > plan.json; ` +
+        'kafka-reassign-partitions --bootstrap-server $SERVERS --reassignment-json-file plan.json --execute',
+    ),
+  );
+  return fc.array(step, { maxLength: 5, size: 'max' });
+}
+
+/** With 11 brokers, the topics are on some whose ids contain each other. */
+const brokerSets = [
+  [1, 2, 3],
+  [1, 2, 3],
+  [1, 2, 3, 4, 5],
+  [1, 2, 10, 11],
+];
+
+export const situations = fc
+  .tuple(fc.constantFrom(...Object.values(profiles)), fc.constantFrom(...brokerSets), fc.boolean())
+  .chain(([{ id: profile }, ids, wantsCombined]) => {
+    const hasZooKeeper = profile.endsWith('-zk');
+    const combined = wantsCombined && !hasZooKeeper && ids.at(-1) <= 5;
+    return fc.record({
+      options: fc.constant({ profile, brokers: ids.at(-1), combined }),
+      defaultMinimum: fc.constantFrom(1, 2),
+      catchUp: fc.constantFrom('0s', '45s', '1h'),
+      topics: topicsOn(ids),
+      steps: stepsOn(ids, { hasZooKeeper, combined }),
+      broker: fc.constantFrom(...ids),
+    });
+  });
+
+function setUpScript({ topics, catchUp }) {
+  const creations = topics.map(
+    ({ partitions, minimum }, index) =>
+      `kafka-topics --bootstrap-server $SERVERS --create --topic ${topicNames[index]} ` +
+      `--replica-assignment ${partitions.map((replicas) => replicas.join(':')).join(',')} ` +
+      (minimum ? `--config min.insync.replicas=${minimum}` : ''),
+  );
+  return ['set -e', ...creations, `kafka-lab replication catch-up ${catchUp}`].join('\n');
+}
+
+/**
+ * Returns a verdict for `healthy` and one for `can_stop`: 'true yes', 'wrong yes', 'true no', 'needless no (REASON)',
+ * 'no without a reason', or the exception that excuses a wrong yes. A no is needless if no write fails, also if the
+ * guide's rule demands it. Each question and each trial begins in the same state.
+ */
+export async function judge(functions, situation) {
+  const brokerConfig = { 'min.insync.replicas': situation.defaultMinimum, 'auto.create.topics.enable': false };
+  const cluster = await createCluster({ ...situation.options, brokerConfig, seed: 7, clock: 'script' });
+  const env = { SERVERS: 'localhost:9092,localhost:9093,localhost:9094' };
+  const shell = (script, options = {}) => cluster.shell(script, { env, timeoutMs: 150_000, ...options });
+  const must = (command) => cluster.run(command, { throwOnFailure: true });
+  const status = async () => JSON.parse((await must('kafka-lab status --all --format json')).stdout).data;
+  const restore = () => must('kafka-lab snapshot restore asked');
+  const allPartitions = situation.topics.flatMap(({ partitions }, index) =>
+    partitions.map((_, partition) => ({ topic: topicNames[index], partition })),
+  );
+
+  async function ask(question) {
+    await restore();
+    const { exitCode, stdout, stderr } = await shell(`${functions}\n${question}`);
+    if (exitCode > 1) throw new Error(`${question} has ended with ${exitCode}: ${stderr}`);
+    if (exitCode === 0) return { isYes: true };
+    const reason = /^NO: (.*)/m
+      .exec(stdout)?.[1]
+      .replace(/^\S+-\d /, '')
+      .split(/[.:]/)[0];
+    return { isYes: false, reason: reason?.replaceAll(/\d+/g, 'N') };
+  }
+
+  /** The writes that fail at once, or after the sessions of dead brokers have expired. */
+  async function failingWrites(firstCommand?) {
+    const failing = [];
+    await restore();
+    if (firstCommand) await cluster.run(firstCommand);
+    for (const round of ['at once', 'later']) {
+      for (const { topic, partition } of allPartitions) {
+        const { exitCode } = await cluster.run(`kafka-lab produce ${topic} probe --partition ${partition} --acks all`);
+        if (exitCode !== 0) failing.push({ topic, partition, round });
+      }
+      await must('kafka-lab clock advance 1m');
+    }
+    return failing;
+  }
+
+  try {
+    await shell(setUpScript(situation), { throwOnFailure: true });
+    let lastVoterLossMs = -Infinity;
+    for (const step of situation.steps) {
+      await shell(step);
+      if (/^kafka-lab controller (?:kill|stop)/.test(step)) lastVoterLossMs = (await status()).nowMs;
+    }
+    await must('kafka-lab snapshot save asked');
+    const { nowMs, faults, partitions } = await status();
+    const stalled = faults.filter(({ kind }) => kind === 'slow-follower').map(({ target }) => Number(target));
+    const hasStalledFollower = ({ topic, partition }) =>
+      partitions
+        .find((each) => each.topic === topic && each.partition === partition)
+        .isr.some((id) => stalled.includes(id));
+
+    const verdict = ({ isYes, reason }, failures) => {
+      if (!isYes && reason === undefined) return 'no without a reason';
+      if (failures.length === 0) return isYes ? 'true yes' : `needless no (${reason})`;
+      if (!isYes) return 'true no';
+      if (failures.every(hasStalledFollower)) return exceptions.stalledFollower;
+      return nowMs - lastVoterLossMs < 2000 ? exceptions.lateVoter : 'wrong yes';
+    };
+    const before = await failingWrites();
+    const after = await failingWrites(`kafka-lab broker stop ${situation.broker}`);
+    const caused = after.filter((failure) => !before.some((old) => isDeepStrictEqual(old, failure)));
+    return {
+      healthy: verdict(await ask('healthy'), before),
+      canStop: verdict(await ask(`can_stop ${situation.broker}`), caused),
+    };
+  } finally {
+    await cluster.close();
+  }
+}
