@@ -6,7 +6,7 @@ import { namedBlocks, page } from '../docs/realClusterPage';
 import { isLong, printFigure } from '../long';
 import { projectFolder } from '../process/sandbox';
 import { seed } from '../seed';
-import { exceptions, judge, situations } from './guideAnswers';
+import { judge, situations, stalledFollower } from './guideAnswers';
 
 /** These trust Kafka's lists, which miss a broker that has just crashed, and are stale without a quorum. */
 const trustingFunctions = `
@@ -17,6 +17,12 @@ healthy() { empty unavailable && empty under-min-isr; }`;
 const runs = isLong ? 2000 : 150;
 const timeout = isLong ? 3_600_000 : 600_000;
 
+async function findsWrongYes(functions, question, isOfKind) {
+  for (const situation of fc.sample(situations, { numRuns: 3000, seed }).filter(isOfKind))
+    if ((await judge(functions, situation))[question] === 'wrong yes') return true;
+  return false;
+}
+
 test.each([
   ['canStop', 'a broker has just crashed', ({ steps }) => /broker kill \d+$/.test(steps.at(-1))],
   [
@@ -25,14 +31,17 @@ test.each([
     ({ options, steps }) => options.combined && /kill.*kill.*sleep/.test(steps.at(-1)),
   ],
 ])('the search finds the wrong yes of a trusting %s if %s', { timeout }, async (question, _, isOfKind) => {
-  for (const situation of fc.sample(situations, { numRuns: 2000, seed }).filter(isOfKind))
-    if ((await judge(trustingFunctions, situation))[question] === 'wrong yes') return;
-  expect.fail(`no wrong yes with the seed ${seed}`);
+  expect(await findsWrongYes(trustingFunctions, question, isOfKind), `seed ${seed}`).toBe(true);
 });
 
-test('the guide names each exception', () => {
+test('the search finds a wrong yes if the stopped node still counts as a voter', { timeout }, async () => {
+  const functions = namedBlocks().functions.replace('fresh && $1 != id', 'fresh');
+  expect(await findsWrongYes(functions, 'canStop', ({ options }) => options.combined), `seed ${seed}`).toBe(true);
+});
+
+test('the guide names the exception', () => {
   const text = readFileSync(join(projectFolder, page), 'utf8').replaceAll('\n', ' ');
-  for (const sentence of Object.values(exceptions)) expect(text).toContain(sentence);
+  expect(text).toContain(stalledFollower);
 });
 
 test("the guide's functions say no wrong yes", { timeout }, async () => {

@@ -6,11 +6,8 @@ import { profiles } from '../../src/base/profiles/profiles';
 
 const { createCluster } = createRequire(import.meta.url)('kafka-lab');
 
-/** The guide names both under "What they cannot see". */
-export const exceptions = {
-  stalledFollower: 'A follower that has stopped copying stays in the ISR',
-  lateVoter: 'A controller that has died counts as up to date for 2 s',
-};
+/** The one failure that excuses a wrong yes. The guide names it under "What they cannot see". */
+export const stalledFollower = 'A follower that has stopped copying stays in the ISR';
 
 const topicNames = ['PAYMENT_FAILED', 'orders', 'ERROR'];
 const replicasOn = (ids, minLength, maxLength) => fc.shuffledSubarray(ids, { minLength, maxLength });
@@ -91,10 +88,12 @@ function setUpScript({ topics, catchUp }) {
   return ['set -e', ...creations, `kafka-lab replication catch-up ${catchUp}`].join('\n');
 }
 
+/** The cause in a no, without names and numbers. */
+const reasonIn = (output) => /^NO: (?:\S+-\d )?([^.:]*)/m.exec(output)?.[1].replaceAll(/\d+/g, 'N');
+
 /**
  * Returns a verdict for `healthy` and one for `can_stop`: 'true yes', 'wrong yes', 'true no', 'needless no (REASON)',
- * 'no without a reason', or the exception that excuses a wrong yes. A no is needless if no write fails, also if the
- * guide's rule demands it. Each question and each trial begins in the same state.
+ * 'no without a reason', or `stalledFollower`. A no is needless if no write fails, also if the guide's rule demands it.
  */
 export async function judge(functions, situation) {
   const brokerConfig = { 'min.insync.replicas': situation.defaultMinimum, 'auto.create.topics.enable': false };
@@ -102,67 +101,66 @@ export async function judge(functions, situation) {
   const env = { SERVERS: 'localhost:9092,localhost:9093,localhost:9094' };
   const shell = (script, options = {}) => cluster.shell(script, { env, timeoutMs: 150_000, ...options });
   const must = (command) => cluster.run(command, { throwOnFailure: true });
-  const status = async () => JSON.parse((await must('kafka-lab status --all --format json')).stdout).data;
-  const restore = () => must('kafka-lab snapshot restore asked');
+  const fails = async (command) => (await cluster.run(command)).exitCode !== 0;
   const allPartitions = situation.topics.flatMap(({ partitions }, index) =>
     partitions.map((_, partition) => ({ topic: topicNames[index], partition })),
   );
 
-  async function ask(question) {
-    await restore();
-    const { exitCode, stdout, stderr } = await shell(`${functions}\n${question}`);
-    if (exitCode > 1) throw new Error(`${question} has ended with ${exitCode}: ${stderr}`);
-    if (exitCode === 0) return { isYes: true };
-    const reason = /^NO: (.*)/m
-      .exec(stdout)?.[1]
-      .replace(/^\S+-\d /, '')
-      .split(/[.:]/)[0];
-    return { isYes: false, reason: reason?.replaceAll(/\d+/g, 'N') };
-  }
-
-  /** The writes that fail at once, or after the sessions of dead brokers have expired. */
+  /**
+   * The writes that fail right after the answer, or after the sessions of dead brokers have expired. A cluster without
+   * a controller counts too, because it cannot write metadata.
+   */
   async function failingWrites(firstCommand?) {
     const failing = [];
-    await restore();
+    await must('kafka-lab snapshot restore answered');
     if (firstCommand) await cluster.run(firstCommand);
     for (const round of ['at once', 'later']) {
       for (const { topic, partition } of allPartitions) {
-        const { exitCode } = await cluster.run(`kafka-lab produce ${topic} probe --partition ${partition} --acks all`);
-        if (exitCode !== 0) failing.push({ topic, partition, round });
+        if (await fails(`kafka-lab produce ${topic} probe --partition ${partition} --acks all`))
+          failing.push({ topic, partition, round });
       }
       await must('kafka-lab clock advance 1m');
     }
+    if (await fails("kafka-lab assert 'controller available'")) failing.push({ topic: 'the metadata' });
     return failing;
+  }
+
+  async function writesThatTheStopBreaks() {
+    const before = await failingWrites();
+    const after = await failingWrites(`kafka-lab broker stop ${situation.broker}`);
+    return after.filter((failure) => !before.some((old) => isDeepStrictEqual(old, failure)));
+  }
+
+  async function partitionsWithStalledFollower() {
+    const { faults, partitions } = JSON.parse((await must('kafka-lab status --all --format json')).stdout).data;
+    const stalled = faults.filter(({ kind }) => kind === 'slow-follower').map(({ target }) => Number(target));
+    return partitions.filter(({ isr }) => isr.some((id) => stalled.includes(id)));
+  }
+
+  async function verdictOf(question, trial) {
+    await must('kafka-lab snapshot restore asked');
+    const { exitCode, stdout, stderr } = await shell(`${functions}\n${question}`);
+    if (exitCode > 1) throw new Error(`${question} has ended with ${exitCode}: ${stderr}`);
+    await must('kafka-lab snapshot save answered --force');
+    const excused = await partitionsWithStalledFollower();
+    const failures = await trial();
+    if (exitCode !== 0) {
+      if (reasonIn(stdout) === undefined) return 'no without a reason';
+      return failures.length > 0 ? 'true no' : `needless no (${reasonIn(stdout)})`;
+    }
+    if (failures.length === 0) return 'true yes';
+    const isExcused = ({ topic, partition }) =>
+      excused.some((each) => each.topic === topic && each.partition === partition);
+    return failures.every(isExcused) ? stalledFollower : 'wrong yes';
   }
 
   try {
     await shell(setUpScript(situation), { throwOnFailure: true });
-    let lastVoterLossMs = -Infinity;
-    for (const step of situation.steps) {
-      await shell(step);
-      if (/^kafka-lab controller (?:kill|stop)/.test(step)) lastVoterLossMs = (await status()).nowMs;
-    }
+    for (const step of situation.steps) await shell(step);
     await must('kafka-lab snapshot save asked');
-    const { nowMs, faults, partitions } = await status();
-    const stalled = faults.filter(({ kind }) => kind === 'slow-follower').map(({ target }) => Number(target));
-    const hasStalledFollower = ({ topic, partition }) =>
-      partitions
-        .find((each) => each.topic === topic && each.partition === partition)
-        .isr.some((id) => stalled.includes(id));
-
-    const verdict = ({ isYes, reason }, failures) => {
-      if (!isYes && reason === undefined) return 'no without a reason';
-      if (failures.length === 0) return isYes ? 'true yes' : `needless no (${reason})`;
-      if (!isYes) return 'true no';
-      if (failures.every(hasStalledFollower)) return exceptions.stalledFollower;
-      return nowMs - lastVoterLossMs < 2000 ? exceptions.lateVoter : 'wrong yes';
-    };
-    const before = await failingWrites();
-    const after = await failingWrites(`kafka-lab broker stop ${situation.broker}`);
-    const caused = after.filter((failure) => !before.some((old) => isDeepStrictEqual(old, failure)));
     return {
-      healthy: verdict(await ask('healthy'), before),
-      canStop: verdict(await ask(`can_stop ${situation.broker}`), caused),
+      healthy: await verdictOf('healthy', failingWrites),
+      canStop: await verdictOf(`can_stop ${situation.broker}`, writesThatTheStopBreaks),
     };
   } finally {
     await cluster.close();
