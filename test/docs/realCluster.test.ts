@@ -47,6 +47,13 @@ test.runIf(hasShellcheck)('shellcheck finds nothing in the functions, or in all 
     expect(check([functions, way, ...Object.values(common)].join('\n'))).toMatchObject({ stdout: '', status: 0 });
 });
 
+test('each block is still complete with the indent that a terminal shows', () => {
+  const problemsOf = (block) =>
+    spawnSync('bash', ['-n'], { input: block.replaceAll(/^/gm, '    '), encoding: 'utf8' }).stderr;
+  expect(problemsOf('if true; then\ncat <<END\ntext\nEND\nfi')).not.toBe('');
+  expect(Object.values(namedBlocks()).map(problemsOf).join('')).toBe('');
+});
+
 test('the commands fit into a terminal of 80 columns, and need no kafka-lab', () => {
   const lines = Object.values(namedBlocks()).flatMap((block) => block.split('\n'));
   expect(lines.filter((line) => line.length > 76 || line.includes('kafka-lab'))).toEqual([]);
