@@ -224,10 +224,33 @@ export const explainSentences = {
   'server.properties of controller {0}': '{0}번 컨트롤러의 server.properties',
   'the controller does not read it': '컨트롤러는 이 값을 읽지 않음',
   '{0} on the controller': '컨트롤러에서 {0}',
-  'Add replicas with a reassignment.': '재할당으로 레플리카를 늘립니다.',
+  'Add replicas with a reassignment, up to {0} in a partition.':
+    '재할당으로 레플리카를 파티션당 최대 {0}개로 늘립니다.',
   'Replace {0} with a reassignment.': '재할당으로 {0}의 레플리카를 다른 브로커로 옮기세요.',
-  '{0} The plan covers {1} of the {2} partitions with this cause. Ask again afterwards.':
-    '{0} 이 계획에는 원인이 같은 파티션 {2}개 중 {1}개가 들어 있습니다. 적용한 뒤 다시 확인하세요.',
-  '{0} The plan covers all {1} partitions with this cause.':
-    '{0} 이 계획에는 원인이 같은 파티션 {1}개가 모두 들어 있습니다.',
+  '{0} The plan has only {1}, so ask again afterwards.':
+    '{0} 이 계획에는 {1}만 들어 있으므로 적용한 뒤 다시 확인하세요.',
+  '{0} The plan has {1} partitions.': '{0} 이 계획에는 파티션 {1}개가 들어 있습니다.',
+  '{0} without a leader ({1})': '리더가 없는 {0}({1})',
+  '{0} where acks=all fails or waits ({1})': 'acks=all 쓰기가 실패하거나 대기하는 {0}({1})',
+  '{0} with an unfinished move ({1})': '재할당이 끝나지 않은 {0}({1})',
+  '{0} with a replica out of sync ({1})': 'ISR에서 빠진 레플리카가 있는 {0}({1})',
+  '{0} recovering only later ({1})': '한참 뒤에야 복구되는 {0}({1})',
+  '{0} recovered': '복구된 {0}',
+  'Afterwards: {0}.': '그 뒤의 상태: {0}.',
+  'Afterwards: {0} partitions recovered, and none with a problem.': '그 뒤의 상태: 파티션 {0}개가 복구되고, 문제가 있는 파티션은 없습니다.',
+  'Worse than before: {0}.': '전보다 나빠지는 곳: {0}.',
+  'Less protected than before: {0} ({1}).': '전보다 보호가 약해지는 곳: {0}({1}).',
+  'In all, this affects {0}.': '전체 영향: {0}.',
+  'Another cause affects {0}.': '다른 원인의 영향: {0}.',
+  'Other causes affect {0}. See: {1}': '그 밖의 원인의 영향: {0}. 자세히 보기: {1}',
+  '{0} also shows {1}.': '{0} 명령으로 더 볼 수 있는 내용: {1}.',
+  '{0} Cause: {1}. See: {2}': '{0} 원인: {1}. 자세히 보기: {2}',
+  '{0} It ends by itself at {1}. See: {2}': '{0} 그대로 두면 {1}에 끝납니다. 자세히 보기: {2}',
+  '1 more fix': '해결 방법 1개',
+  '{0} more fixes': '해결 방법 {0}개',
+  '1 other problem': '그 밖의 문제 1개',
+  '{0} other problems': '그 밖의 문제 {0}개',
+  'the last command': '마지막 명령',
+  'without a name: diagnose up to 20 causes, and print more than fits the screen':
+    '이름 없이 쓸 때: 원인을 20개까지 진단하고, 화면을 넘더라도 모두 출력합니다',
 } as const;

@@ -37,6 +37,7 @@ export class ExplainPrinter {
     readonly paint: Paint,
     readonly translate: Translator,
     private readonly columns: number,
+    private readonly isSilent = false,
   ) {}
 
   static async open(context: CliContext, language = userLanguage(context)): Promise<ExplainPrinter> {
@@ -55,7 +56,15 @@ export class ExplainPrinter {
 
   printWholeLine(line: string): void {
     this.rowCount++;
-    this.context.out(line);
+    if (!this.isSilent) this.context.out(line);
+  }
+
+  /** The rows that `print` would add. Nothing is printed. */
+  rowsOf(print: (printer: ExplainPrinter) => void): number {
+    const silent = new ExplainPrinter(this.context, this.paint, this.translate, this.columns, /* isSilent */ true);
+    silent.rowCount = this.rowCount;
+    print(silent);
+    return silent.rowCount - this.rowCount;
   }
 
   /** Whether the first line has left the screen when the prompt returns. */

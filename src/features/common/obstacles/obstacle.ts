@@ -50,7 +50,7 @@ export type Removal =
   | { readonly by: 'zookeeper-return' }
   /** One controller that lists the voters again is enough. */
   | { readonly by: 'listing-voters'; readonly node: ClusterNode }
-  | { readonly by: 'deleting-settings'; readonly partition: Partition; readonly names: readonly string[] };
+  | { readonly by: 'ending-throttles'; readonly partition: Partition };
 
 /** One entry for each kind. A new kind does not compile until each such table handles it. */
 export type ObstacleTable<Entry> = Readonly<Record<ObstacleKind, Entry>>;

@@ -7,7 +7,6 @@ import { quotasOf, throttledFetchRate, throttleRate } from '../../../sim/log/rep
 import { catchUpStartMs, isCatchingUp } from '../../../sim/model/catchUp';
 import type { Partition } from '../../../sim/model/cluster';
 import { allowedLagMs } from '../../../sim/model/effectiveConfig';
-import { throttledReplicasConfigs } from '../../../sim/model/knowledge';
 import { knowsEpoch, roundTripMs, unlinkedSinceMs } from '../../../sim/model/linkedNodes';
 import { servingBrokerIds } from '../../../sim/model/liveness';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
@@ -21,7 +20,7 @@ import {
   slowFollower,
   zooKeeperObstacle,
 } from './nodeObstacles';
-import type { Obstacle, Removal } from './obstacle';
+import type { Obstacle } from './obstacle';
 
 /** What keeps a replica out of the ISR now. Undefined if it is about to join. */
 export function replicaObstacle(view: StoredCluster, partition: Partition, id: number): Obstacle | undefined {
@@ -105,12 +104,7 @@ function slowRoundTrip(view: ClusterView, { leader }: Partition, id: number): Ob
 export function throttleObstacle(view: ClusterView, partition: Partition, id: number): Obstacle | undefined {
   const text = throttleText(view, partition, id);
   if (text === undefined) return undefined;
-  return { kind: 'throttle', nodes: [id], sinceMs: 0, text, removal: throttleRemoval(view, partition) };
-}
-
-export function throttleRemoval(view: ClusterView, partition: Partition): Removal {
-  const names = throttledReplicasConfigs.filter((name) => view.configs('topic', partition.topic).has(name));
-  return { by: 'deleting-settings', partition, names };
+  return { kind: 'throttle', nodes: [id], sinceMs: 0, text, removal: { by: 'ending-throttles', partition } };
 }
 
 function throttleText(view: ClusterView, partition: Partition, id: number): Phrase | undefined {

@@ -1,16 +1,14 @@
-import { offering, type Phrase } from '../../../base/text/phrase';
+import { offering } from '../../../base/text/phrase';
 import type { ClusterNode } from '../../../sim/model/cluster';
 import { hasProcess, isBroker, isDownWithSession } from '../../../sim/model/liveness';
 import type { ClusterView } from '../../../sim/model/turn';
-import { isZooKeeperFault } from '../../../sim/model/zooKeeperState';
 import { zooKeeperNotes } from '../../../sim/story/zooKeeperFailure';
+import { faultList, lastingFaults } from '../../common/command/cluster/lastingFaults';
 import type { Finding } from './finding';
 import { nodesPhrase } from './nodes';
 import { countOf, firstNameOf, hasChanged, maxNamedPartitions, type PartitionGroup } from './partitionChanges';
 import { hasSpread, having, someOf } from './partitions';
 import type { ClusterState } from './states';
-
-const maxNamedFaults = 3;
 
 /** Whether a node is back or a fault has ended. Then the user may think that all is well. */
 export function isRepair(before: ClusterState, after: ClusterState): boolean {
@@ -64,15 +62,10 @@ function nodeLeftovers(view: ClusterView, before: ClusterState): readonly Findin
 }
 
 function faultLeftovers(view: ClusterView): readonly Finding[] {
-  const faults = view.faults().filter((fault) => !isZooKeeperFault(fault) && fault.kind !== 'stepwise');
-  const names = faults.slice(0, maxNamedFaults).map(({ kind, target }) => `${kind} ${target}`.trimEnd());
-  const list: Phrase =
-    faults.length > names.length
-      ? ['{0}, and {1} more', names.join('; '), faults.length - names.length]
-      : names.join('; ');
+  const faults = lastingFaults(view);
   return [
     ...zooKeeperNotes(view).map((text): Finding => ({ text, tone: 'warning' })),
-    ...(faults.length > 0 ? [{ text: ['Faults that remain: {0}.', list], tone: 'warning' } as const] : []),
+    ...(faults.length > 0 ? [{ text: ['Faults that remain: {0}.', faultList(faults)], tone: 'warning' } as const] : []),
   ];
 }
 

@@ -30,10 +30,9 @@ export function placeShifted(
   random: RandomGenerator,
   start?: ShiftStart,
 ): number[][] {
-  const byId = [...brokers].sort((a, b) => a.id - b.id);
-  const isRackAware = byId.every((broker) => broker.rack !== null);
-  const brokerOrder = isRackAware ? alternateRacks(byId) : byId.map(({ id }) => id);
-  const rackOf = new Map(byId.map(({ id, rack }) => [id, rack]));
+  const isRackAware = haveRacks(brokers);
+  const brokerOrder = spreadOrder(brokers);
+  const rackOf = new Map(brokers.map(({ id, rack }) => [id, rack]));
   const rackCount = new Set(rackOf.values()).size;
   const brokerCount = brokerOrder.length;
   const startIndex = start?.startIndex ?? random.nextInt(brokerCount);
@@ -64,6 +63,15 @@ export function placeShifted(
     result.push(replicas);
   }
   return result;
+}
+
+const haveRacks = (brokers: readonly BrokerWithRack[]): boolean => brokers.every(({ rack }) => rack !== null);
+
+/** The round in which the brokers get first replicas, from the place `start` on. */
+export function spreadOrder(brokers: readonly BrokerWithRack[], start = 0): number[] {
+  const byId = [...brokers].sort((a, b) => a.id - b.id);
+  const round = haveRacks(byId) ? alternateRacks(byId) : byId.map(({ id }) => id);
+  return round.map((_, index) => round[(index + start) % round.length]!);
 }
 
 /** The index of a follower's broker among all brokers (AdminUtils.replicaIndex). `follower` counts from 0. */

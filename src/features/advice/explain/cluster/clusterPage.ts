@@ -6,16 +6,19 @@ import { isPartOfCopying } from '../../../../sim/model/knowledge';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { inEnglish } from '../../../common/command/printing/claimData';
 import { diagnose } from '../diagnosis/diagnosis';
-import { printDiagnoses, printSummary } from '../diagnosis/diagnosisPage';
-import { clusterSymptoms } from '../diagnosis/symptoms';
+import { printSummary } from '../diagnosis/diagnosisPage';
 import type { ExplainOptions } from '../options';
 import { ExplainPrinter } from '../printer';
 import { adviceForMistakes, printAdvice } from '../repairs/composeFile';
 import { priceOfEdits } from '../repairs/editPrice';
 import { clusterNotes } from './clusterNotes';
+import { clusterSymptoms, worstFirst } from './clusterSymptoms';
 import { displacedLeaders, printDisplacedLeaders } from './displacedLeaders';
+import { allDetails, type Detail, fittingDetail, omissionText, printProblems } from './problemList';
 
 const indent = 2;
+/** The groups of partitions that get a diagnosis, without and with `--all`. */
+const [maxGroups, maxGroupsOfAll] = [3, 20];
 const maxEvents = 20;
 /** More events would push the answer off the screen. */
 const maxEventsAfterProblems = 5;
@@ -27,9 +30,12 @@ const rowsForLastEvent = 7;
  * Explains what fails now, and then the effects of the last command that changed something.
  * @throws CliRefusal if there is neither
  */
-export async function explainCluster(context: CliContext, { format, lang }: ExplainOptions): Promise<void> {
+export async function explainCluster(context: CliContext, { format, lang, all }: ExplainOptions): Promise<void> {
   const printer = await ExplainPrinter.open(context, lang);
-  const diagnoses = await diagnose(context, clusterSymptoms);
+  const { symptoms, otherCauses } = context
+    .open()
+    .read((view) => clusterSymptoms(view, all ? maxGroupsOfAll : maxGroups));
+  const diagnoses = (await diagnose(context, () => symptoms)).toSorted(worstFirst);
   const displaced = await displacedLeaders(context);
   const advice = context.open().read(adviceForMistakes);
   const price = format === 'json' ? undefined : await priceOfEdits(context, advice);
@@ -45,21 +51,29 @@ export async function explainCluster(context: CliContext, { format, lang }: Expl
       printEnvelope(context.print, 'explain', {
         command: last.words,
         diagnoses: inEnglish(diagnoses),
+        ...(otherCauses.length > 0 && { otherCauses }),
         ...(notes.length > 0 && { notes: notes.map(english) }),
         ...(displaced && { displacedLeaders: inEnglish(displaced) }),
         events: eventsAfter(last).map(({ first, count }) => ({ ...first, count })),
       });
       return;
     }
-    printer.printHeading([hasProblems ? 'What fails now:' : 'kafka-lab finds nothing that fails now.']);
-    printDiagnoses(printer, diagnoses);
-    if (advice) printAdvice(printer, advice, price);
-    if ((advice || diagnoses.length > 0) && notes.length > 0) printer.printHeading(['Other problems:']);
-    for (const note of notes) printer.printText(note, indent);
-    if (displaced) printDisplacedLeaders(printer, displaced);
-    if (last) printHistory(printer, last, hasProblems ? maxEventsAfterProblems : maxEvents);
-    // The last command may have nothing to do with a problem.
-    if (last?.canBeUndone && !hasProblems) printer.printText(['Take it back: kafka-lab undo']);
+    const printPage = (page: ExplainPrinter, detail: Detail): void => {
+      page.printHeading([hasProblems ? 'What fails now:' : 'kafka-lab finds nothing that fails now.']);
+      const hiddenFixes = printProblems(page, diagnoses, otherCauses, detail);
+      if (advice) printAdvice(page, advice, price);
+      const shownNotes = notes.slice(0, detail.noteCount);
+      if ((advice || diagnoses.length > 0) && shownNotes.length > 0) page.printHeading(['Other problems:']);
+      for (const note of shownNotes) page.printText(note, indent);
+      if (displaced && detail.showsPreferredLeaders) printDisplacedLeaders(page, displaced);
+      if (last && detail.showsHistory) printHistory(page, last, hasProblems ? maxEventsAfterProblems : maxEvents);
+      // The last command may have nothing to do with a problem.
+      if (last?.canBeUndone && !hasProblems) page.printText(['Take it back: kafka-lab undo']);
+      const hiddenProblems = notes.length - shownNotes.length + (displaced && !detail.showsPreferredLeaders ? 1 : 0);
+      const omission = omissionText(hiddenFixes, hiddenProblems, last !== undefined && !detail.showsHistory);
+      if (omission) page.printText(omission);
+    };
+    printPage(printer, all || !hasProblems ? allDetails : fittingDetail(printer, printPage));
     printSummary(printer, diagnoses);
   });
 }

@@ -3,7 +3,7 @@ import type { Phrase } from '../../../../base/text/phrase';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { CliContext } from '../../../common/command/context';
 import { acknowledgedLosses, lossCount, type NextLeader } from '../partition/newLeader';
-import { type Damage, damageIn } from '../repairs/damage';
+import { Baseline, conditionOf, type Outcome, outageCount } from '../repairs/outcome';
 import type { Repair } from '../repairs/repair';
 import { leaderRepairs, waitForLeader } from '../repairs/solutions';
 import { fasterRepairs, testedRepairs } from '../repairs/testedRepairs';
@@ -20,10 +20,12 @@ import type { Horizon } from './trialWait';
 type Cause = Pick<Suspect, 'kind' | 'nodes' | 'text' | 'otherWordings'> & { readonly isProved: boolean };
 
 /** `--format json` prints these fields. */
-export interface Diagnosis extends Pick<Symptom, 'kind' | 'subject'>, Horizon {
+export interface Diagnosis extends Pick<Symptom, 'kind' | 'subject' | 'troubles'>, Horizon {
   readonly sentences: readonly Phrase[];
   /** The cluster time (ms) of its end without a command. Null if it outlasts the trial, and missing without one. */
   readonly endsAtMs?: number | null;
+  /** The whole cluster after that end. */
+  readonly outcome?: Outcome;
   /** What running producers add to the causes. */
   readonly lastsBecause?: readonly Phrase[];
   readonly causes: readonly Cause[];
@@ -40,12 +42,13 @@ export async function diagnose(
 ): Promise<readonly Diagnosis[]> {
   const cases = context.open().read((view) => findSymptoms(view).map((symptom) => caseOf(view, symptom)));
   if (!cases.some(({ canTry, solutions }) => canTry || solutions)) return cases.map(withoutTrials);
-  const damage = context.open().read(damageIn);
+  const condition = context.open().read(conditionOf);
   return withTrials(context, async (runTrial) => {
+    const baseline = new Baseline(runTrial, condition);
     const diagnoses: Diagnosis[] = [];
     for (const each of cases) {
-      const found = each.canTry ? await byTrials(runTrial, each, damage) : withoutTrials(each);
-      const { repairs, ...next } = await nextLeaders(runTrial, each, damage);
+      const found = each.canTry ? await byTrials(runTrial, each, baseline) : withoutTrials(each);
+      const { repairs, ...next } = await nextLeaders(runTrial, each, baseline);
       diagnoses.push({ ...found, ...next, repairs: [...found.repairs, ...repairs].sort(mostRecordsFirst) });
     }
     return diagnoses;
@@ -56,20 +59,21 @@ const mostRecordsFirst = byRules<Repair>(
   ({ price, newLeader }) => (price?.lostRecords ?? 0) + (newLeader ? acknowledgedLosses(newLeader) : 0),
   ({ newLeader }) => (newLeader ? lossCount(newLeader) : 0),
   ({ isSafe }) => !isSafe,
+  ({ outcome, isSafe }) => (isSafe ? outageCount(outcome) : 0),
 );
 
 async function nextLeaders(
   runTrial: RunTrial,
   { symptom: { partition }, solutions }: SymptomCase,
-  damage: Damage,
+  baseline: Baseline,
 ): Promise<Pick<Diagnosis, 'next' | 'repairs'>> {
   if (!partition || !solutions) return { repairs: [] };
   const next = (await runTrial([], (copy) => waitForLeader(copy, partition, solutions.records))) ?? null;
-  return { next, repairs: await leaderRepairs(runTrial, partition, solutions, next, damage) };
+  return { next, repairs: await leaderRepairs(runTrial, partition, solutions, next, baseline) };
 }
 
 function withoutTrials({
-  symptom: { kind, subject },
+  symptom: { kind, subject, troubles },
   sentences,
   lastsBecause,
   likelySuspects,
@@ -78,15 +82,16 @@ function withoutTrials({
     kind,
     subject,
     sentences,
+    ...(troubles && { troubles }),
     ...(lastsBecause.length > 0 && { lastsBecause }),
     causes: likelySuspects.map(asPossibleCause),
     repairs: [],
   };
 }
 
-async function byTrials(runTrial: RunTrial, known: SymptomCase, damage: Damage): Promise<Diagnosis> {
-  const trials = new SymptomTrials(runTrial, known, damage);
-  const { atMs: ownEndMs, ...horizon } = await trials.ownEnd();
+async function byTrials(runTrial: RunTrial, known: SymptomCase, baseline: Baseline): Promise<Diagnosis> {
+  const trials = new SymptomTrials(runTrial, known, baseline);
+  const { atMs: ownEndMs, outcome, ...horizon } = await trials.ownEnd();
   const endsAtMs = known.lastsBecause.length > 0 ? null : ownEndMs;
   const lasts = endsAtMs === null;
   const proved = await provedCauses(trials.before(ownEndMs ?? Infinity), known);
@@ -94,6 +99,7 @@ async function byTrials(runTrial: RunTrial, known: SymptomCase, damage: Damage):
   return {
     ...withoutTrials(known),
     endsAtMs,
+    ...(outcome && !lasts && { outcome }),
     ...horizon,
     causes: proved.length > 0 ? proved.map(asProvedCause) : possible.map(asPossibleCause),
     repairs: lasts ? await testedRepairs(trials, known, proved) : await fasterRepairs(trials, known, proved, endsAtMs),

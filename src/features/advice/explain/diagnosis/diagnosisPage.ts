@@ -5,10 +5,12 @@ import { shellText } from '../../../../base/text/shell';
 import { timeText } from '../../../../base/text/timeText';
 import { lossText, outcomeText } from '../partition/newLeader';
 import type { ExplainPrinter } from '../printer';
+import { outcomeTexts } from '../repairs/outcome';
 import { planFile } from '../repairs/reassignmentPlans';
 import type { Repair } from '../repairs/repair';
 import type { Diagnosis } from './diagnosis';
 import { horizonText } from './trialWait';
+import { troubleList } from './troubles';
 
 const indent = 2;
 
@@ -18,8 +20,9 @@ export function printDiagnosis(
   diagnosis: Diagnosis,
   linesAbove: readonly Phrase[] = [],
 ): void {
-  const { endsAtMs, lookedUntilMs, lastsBecause = [], next, repairs } = diagnosis;
+  const { endsAtMs, lookedUntilMs, lastsBecause = [], next, repairs, troubles = [], outcome } = diagnosis;
   printCauses(printer, diagnosis, linesAbove);
+  if (troubles.length > 1) printer.printText(['In all, this affects {0}.', troubleList(troubles)], indent);
   for (const reason of lastsBecause) printer.printText(reason, indent);
   if (next)
     printer.printText(['Without a command, broker {0} leads from {1} on.', next.leader, timeText(next.atMs)], indent);
@@ -27,7 +30,7 @@ export function printDiagnosis(
     printer.printText(
       [
         repairs.length > 0
-          ? 'Without a command, the symptom lasts until {0}. A fix ends it sooner.'
+          ? 'You can wait: it ends by itself at {0}. A fix ends it sooner.'
           : 'It ends by itself at {0}.',
         timeText(endsAtMs),
       ],
@@ -35,6 +38,7 @@ export function printDiagnosis(
     );
   else if (lookedUntilMs) printer.printText(horizonText(lookedUntilMs), indent);
   if (next && next.lost.length > 0) printer.printText(lossText(next.lost, topicOf(diagnosis)), indent);
+  for (const text of outcome ? outcomeTexts(outcome) : []) printer.printText(text, 2 * indent);
   printRepairs(printer, diagnosis, indent);
 }
 
@@ -57,13 +61,14 @@ export function printCauses(
 
 export function printRepairs(printer: ExplainPrinter, diagnosis: Diagnosis, margin: number): void {
   for (const [index, repair] of diagnosis.repairs.entries()) {
-    const { newLeader } = repair;
+    const { newLeader, outcome } = repair;
     if (!newLeader) printer.printText(introductionOf(repair), margin);
     else if (!diagnosis.repairs[index - 1]?.newLeader)
       printer.printText(['Fixes, tested on a copy of this cluster:'], margin);
     printer.printCommands(commandLines(repair), margin + 2);
-    const outcome = newLeader ? [outcomeText(newLeader, topicOf(diagnosis))] : [];
-    for (const text of [...outcome, ...priceTexts(repair)]) printer.printText(text, margin + 4);
+    const election = newLeader ? [outcomeText(newLeader, topicOf(diagnosis))] : [];
+    const afterwards = outcome ? outcomeTexts(outcome) : [];
+    for (const text of [...election, ...priceTexts(repair), ...afterwards]) printer.printText(text, margin + 4);
   }
 }
 
@@ -82,24 +87,35 @@ function introductionOf({ text = ['Remove the cause.'], kind, isSafe, price }: R
   ];
 }
 
-function* priceTexts({ price, newLeader }: Repair): Iterable<Phrase> {
+function* priceTexts({ price, newLeader, outcome }: Repair): Iterable<Phrase> {
   if (price?.lostRecords)
     yield [newLeader ? 'But other partitions lose {0}.' : 'It loses {0}.', countPhrase(price.lostRecords, 'record')];
-  if (price?.offlinePartitions) yield ['It takes {0} offline.', countPhrase(price.offlinePartitions, 'partition')];
+  // The outcome names them, unless they would lose their leader without the repair too.
+  if (price?.offlinePartitions && !outcome?.worse.some(({ kind }) => kind === 'no-leader'))
+    yield ['It takes {0} offline.', countPhrase(price.offlinePartitions, 'partition')];
 }
 
 const topicOf = ({ subject }: Diagnosis): string => parsePartitionName(subject)!.topic;
 
-/** Prints symptoms with their diagnoses. Symptoms with the same causes and repairs share them. */
-export function printDiagnoses(printer: ExplainPrinter, diagnoses: readonly Diagnosis[]): void {
+/** Symptoms with the same causes and repairs become one diagnosis. */
+export function joinedDiagnoses(diagnoses: readonly Diagnosis[]): readonly Diagnosis[] {
   const keyOf = ({ causes, endsAtMs, next, repairs }: Diagnosis) => JSON.stringify([causes, endsAtMs, next, repairs]);
-  const groups = [...groupBy(diagnoses, keyOf).values()];
-  for (const alike of groups) {
+  return Array.from(groupBy(diagnoses, keyOf).values(), (alike) => {
+    const troubles = alike.flatMap((each) => each.troubles ?? []);
     const sentences = alike.flatMap((each) => each.sentences);
-    for (const sentence of sentences) printer.printText(sentence, indent);
-    printDiagnosis(printer, alike[0]!, sentences);
+    return { ...alike[0]!, sentences, ...(troubles.length > 0 && { troubles }) };
+  });
+}
+
+/** Prints each symptom with its diagnosis. */
+export function printDiagnoses(printer: ExplainPrinter, diagnoses: readonly Diagnosis[]): void {
+  const joined = joinedDiagnoses(diagnoses);
+  for (const [index, diagnosis] of joined.entries()) {
+    if (index > 0) printer.printBlankLine();
+    for (const sentence of diagnosis.sentences) printer.printText(sentence, indent);
+    printDiagnosis(printer, diagnosis, diagnosis.sentences);
   }
-  if (groups.filter(([first]) => first!.repairs.length > 0).length > 1)
+  if (joined.filter(({ repairs }) => repairs.length > 0).length > 1)
     printer.printText(['Each fix was tested alone. Apply one, and then ask again.'], indent);
 }
 

@@ -1,9 +1,7 @@
 import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { atOnce } from '../../../../base/waiting';
 import { updateContainer } from '../../../../sim/cluster/containers/storedProject';
-import { missingBytes } from '../../../../sim/log/partialCopy';
 import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
-import { throttledFetchRate } from '../../../../sim/log/replicationThrottle';
 import { type ClusterNode, type Partition, targetReplicas } from '../../../../sim/model/cluster';
 import { containerOfNode, projectOf } from '../../../../sim/model/containers';
 import { type Fault, parseFault } from '../../../../sim/model/faults';
@@ -27,14 +25,15 @@ import {
   zooKeeperObstacle,
 } from '../../../common/obstacles/nodeObstacles';
 import type { Obstacle, ObstacleTable } from '../../../common/obstacles/obstacle';
-import { absenceOf, throttleObstacle, throttleRemoval } from '../../../common/obstacles/replicaObstacles';
+import { absenceOf, throttleObstacle } from '../../../common/obstacles/replicaObstacles';
 import { lostMajority } from '../../../views/status/effects';
 import { creationSettings, fittingSettings } from '../../../views/status/internalTopics';
 import { type ReplacedBroker, replacedBrokers } from '../../../views/status/replacedBrokers';
 import { unreachableBroker } from '../cluster/broker';
 import { replicaReplacement } from '../repairs/reassignmentPlans';
 import { type CommandStep, commandStep, type RepairStep, stepsThatStart } from '../repairs/repairSteps';
-import { alterTopic, brokerRepair, downVoters, restartWith, stepsWithPlan } from '../repairs/repairs';
+import { brokerRepair, downVoters, restartWith, stepsWithPlan } from '../repairs/repairs';
+import { alterTopic, sizeLimitRepair, throttledCopies, throttleRemoval } from '../repairs/settingRepairs';
 import { causeText } from './causeWordings';
 import { isUnregistered, unknownReplicas, unknownReplicasText } from './goneBrokers';
 import type { Symptom } from './symptoms';
@@ -168,8 +167,8 @@ function stepsThatRemove(
         removal: [{ kind: 'change', apply }],
       };
     }
-    case 'deleting-settings':
-      return { commands: [commandStep(alterTopic(view, removal.partition, '--delete-config', removal.names.join()))] };
+    case 'ending-throttles':
+      return { commands: throttleRemoval(view, removal.partition).map(commandStep) };
   }
 }
 
@@ -269,7 +268,7 @@ function* partitionSuspects(view: StoredCluster, partition: Partition, kind: Sym
   }
   const limit = unmeetableSizeLimit(view, partition);
   if (limit !== undefined) {
-    const commands = [commandStep(alterTopic(view, partition, '--add-config', 'max.message.bytes=1048588'))];
+    const commands = sizeLimitRepair(view, partition).map(commandStep);
     yield { kind: 'size-limit', nodes: [], text: ['no batch fits into {0}', `max.message.bytes=${limit}`], commands };
   }
   const minIsr = effectiveMinIsr(view, partition);
@@ -282,20 +281,17 @@ function* partitionSuspects(view: StoredCluster, partition: Partition, kind: Sym
   };
 }
 
-/** One command removes the throttle of all replicas, so they are one suspect. */
+/** One repair removes the throttle of all replicas, so they are one suspect. */
 function throttleSuspect(view: StoredCluster, partition: Partition): readonly Suspect[] {
   if (!hasActiveLeader(view, partition)) return [];
-  const ids = partition.replicas.filter(
-    (id) =>
-      view.node(id) && throttledFetchRate(view, partition, id) !== undefined && missingBytes(view, partition, id) > 0,
-  );
+  const ids = throttledCopies(view, partition);
   if (ids.length === 0) return [];
   const fetching = ids.filter((id) => throttleObstacle(view, partition, id));
   const [first] = fetching.map((id) => causeText(view, throttleObstacle(view, partition, id)!));
   const present: Phrase | undefined =
     first && fetching.length > 1 ? ['{0}. A throttle also limits {1}', first, brokersPhrase(fetching.slice(1))] : first;
   const text: Phrase = present ?? ['a throttle will limit how fast {0} can catch up', brokersPhrase(ids)];
-  const throttle: Obstacle = { kind: 'throttle', nodes: [], text, removal: throttleRemoval(view, partition) };
+  const throttle: Obstacle = { kind: 'throttle', nodes: [], text, removal: { by: 'ending-throttles', partition } };
   return suspectOf(view, throttle).map((suspect) => ({ ...suspect, needsProof: !present }));
 }
 

@@ -44,6 +44,7 @@ export function caseOf(view: StoredCluster, symptom: Symptom): SymptomCase {
   const likelySuspects = suspects
     .filter(({ needsProof }) => !needsProof)
     .filter((suspect) => suspect.nodes.length === 0 || concerns(suspect, involvedIds));
+  const canTry = allowsTrials(view) && suspects.length <= maxSuspects;
   return {
     symptom,
     nowMs: view.nowMs,
@@ -53,10 +54,10 @@ export function caseOf(view: StoredCluster, symptom: Symptom): SymptomCase {
     likelySuspects,
     awaitedSuspects: likelySuspects.filter((suspect) => concerns(suspect, awaitedIds)),
     leadership: partition && (hasActiveLeader(view, partition) ? 'led' : 'leaderless'),
-    otherRepairs: [...repairsBesidesRestoring(view, symptom)],
+    otherRepairs: canTry ? [...repairsBesidesRestoring(view, symptom)] : [],
     solutions: symptom.kind === 'no-leader' && allowsTrials(view) ? planSolutions(view, partition!) : undefined,
     hasRecords: !knowledgeOf(view),
-    canTry: allowsTrials(view) && suspects.length <= maxSuspects,
+    canTry,
   };
 }
 

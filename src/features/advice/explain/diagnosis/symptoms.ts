@@ -9,7 +9,7 @@ import { projectOf } from '../../../../sim/model/containers';
 import { findPartition } from '../../../../sim/model/findPartition';
 import { isBroker, registeredBrokerIds, servingBrokerIds } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
-import { isInternalTopic, offsetsTopic, transactionsTopic } from '../../../../sim/model/topicNames';
+import { isInternalTopic } from '../../../../sim/model/topicNames';
 import { isZooKeeperStopped } from '../../../../sim/model/zooKeeperState';
 import { brokersPhrase } from '../../../../sim/story/basicEvents';
 import { confirmsWrites, hangingFollowers, unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
@@ -27,6 +27,7 @@ import { retentionOf } from '../partition/retention';
 import { copiedOutsideIsr } from './causes';
 import { failedStarts } from './failedStarts';
 import { unknownReplicaNotes } from './goneBrokers';
+import { isOutage, type Trouble } from './troubles';
 
 /** Something that fails. It names no cause, because only a trial can prove one. */
 export interface Symptom {
@@ -42,6 +43,8 @@ export interface Symptom {
   /** What `kafka-lab explain` takes to show more, such as "orders-0". Empty for the whole cluster. */
   readonly subject: string;
   readonly partition?: Partition;
+  /** All partitions with the same cause, if the symptom stands for them. */
+  readonly troubles?: readonly Trouble[];
   /** The internal topic that is missing, or the node that does not answer. */
   readonly topic?: string;
   readonly broker?: number;
@@ -157,7 +160,7 @@ export function partitionSymptom(
   for (const kind of kinds) {
     const partition = suspicious.find((each) => partitionFacts[kind](view, each).length > 0);
     if (!partition) continue;
-    const stopsCoordinator = isInternalTopic(partition.topic) && (kind === 'no-leader' || kind === 'no-writes');
+    const stopsCoordinator = isInternalTopic(partition.topic) && isOutage(kind);
     const factsIn = (cluster: StoredCluster) => {
       const now = findPartition(cluster, partition);
       const facts = now ? partitionFacts[kind](cluster, now) : [];
@@ -194,6 +197,10 @@ export function noBrokerYet(view: StoredCluster): readonly Phrase[] {
     : [['No broker has started yet. Start one with: kafka-server-start FILE']];
 }
 
+export function noBrokerSymptom(view: StoredCluster): readonly Symptom[] {
+  return present(view, { kind: 'no-broker', subject: '', factsIn: noBrokerYet });
+}
+
 /** Empty if a controller is active. */
 export function controllerSymptom(view: StoredCluster): readonly Symptom[] {
   const factsIn = (cluster: StoredCluster): readonly Phrase[] =>
@@ -218,35 +225,6 @@ export function placementSymptom(view: StoredCluster, replicas: number): readonl
 export function brokerSymptom(view: StoredCluster, broker: number, from?: number): readonly Symptom[] {
   const factsIn = (cluster: StoredCluster) => unreachableBroker(cluster, broker, from);
   return present(view, { kind: 'unreachable', subject: `broker ${broker}`, broker, factsIn });
-}
-
-/** The worst symptom of the controller, of the users' partitions, of groups and of transactions. */
-export function clusterSymptoms(view: StoredCluster): readonly Symptom[] {
-  const deleting = view.topics().flatMap((each) => (each.deleting ? view.partitions(each) : []));
-  const symptoms = [
-    ...present(view, { kind: 'no-broker', subject: '', factsIn: noBrokerYet }),
-    ...controllerSymptom(view),
-    ...partitionSymptom(view, usablePartitions(view)),
-    ...partitionSymptom(view, deleting, ['deletion']),
-  ];
-  if (symptoms.length === 0 || isUsed(view, offsetsTopic)) symptoms.push(...coordinatorSymptom(view, offsetsTopic));
-  if (isUsed(view, transactionsTopic)) symptoms.push(...coordinatorSymptom(view, transactionsTopic));
-  if (symptoms.length === 0) symptoms.push(...nodeSymptoms(view).slice(0, 1));
-  return [...symptoms, ...offsetSymptom(view, offsetProblems(view))];
-}
-
-/** A client that could not create its coordinator's topic has left only its command. */
-const wordsOfClients = {
-  [offsetsTopic]: /^kafka-.*consumer/,
-  [transactionsTopic]: /transactional[.-]id|^--transaction-duration-ms/,
-} as const;
-
-function isUsed(view: StoredCluster, topic: keyof typeof wordsOfClients): boolean {
-  if (view.topic(topic)) return true;
-  return view.past
-    .latestCommandLines()
-    .flat()
-    .some((word) => wordsOfClients[topic].test(word));
 }
 
 /** One symptom for each node that is absent, or that the user's clients do not reach. */

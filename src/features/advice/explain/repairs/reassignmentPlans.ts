@@ -1,13 +1,16 @@
 import { byRules } from '../../../../base/orderedRules';
-import type { Phrase } from '../../../../base/text/phrase';
+import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { addNodeProblem, nextBrokerId } from '../../../../sim/cluster/membership';
+import { spreadOrder } from '../../../../sim/cluster/placement/shiftedPlacer';
 import { reassignmentZnode } from '../../../../sim/cluster/zookeeper/reassignmentZnode';
 import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
+import { catchUpEndMs } from '../../../../sim/model/catchUp';
 import { type Partition, targetReplicas } from '../../../../sim/model/cluster';
 import { addressText } from '../../../../sim/model/listeners';
 import { servingBrokerIds } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { brokersPhrase } from '../../../../sim/story/basicEvents';
+import { slowFollower } from '../../../common/obstacles/nodeObstacles';
 import { reassignmentOf } from '../../../views/status/reassignments';
 import { goneReplicas } from '../diagnosis/goneBrokers';
 import type { Words } from '../diagnosis/trials';
@@ -49,19 +52,32 @@ export function underMinimumLike(view: StoredCluster, first: Partition): readonl
   return withSameCause(view, first, (other) => lacksReplicasLike(view, first, other));
 }
 
-/** Whether `other` is under its minimum too, because of the same setting or the same broker. */
+/** Whether `other` is under its minimum too, because it also has too few replicas or lacks the same broker. */
 function lacksReplicasLike(view: StoredCluster, first: Partition, other: Partition): boolean {
   if (other.isr.length >= effectiveMinIsr(view, other)) return false;
   const isOutside = ({ replicas, isr }: Partition, id: number) => replicas.includes(id) && !isr.includes(id);
   if (!hasFewReplicas(view, first)) return first.replicas.some((id) => isOutside(first, id) && isOutside(other, id));
-  const inherits = ({ topic }: Partition) => !view.configs('topic', topic).has('min.insync.replicas');
-  return hasFewReplicas(view, other) && (other.topic === first.topic || (inherits(first) && inherits(other)));
+  return hasFewReplicas(view, other);
 }
 
-/** The serving brokers without a replica. `turn` moves the first choice, so that a plan spreads its new replicas. */
+/**
+ * The serving brokers without a replica, the best first: one that fetches, from the rack with the fewest replicas.
+ * @param turn moves the first choice as Kafka does for each partition, so that a plan spreads its new replicas
+ */
 function spareBrokers(view: StoredCluster, replicas: readonly number[], turn: number): readonly number[] {
-  const spare = [...servingBrokerIds(view)].filter((id) => !replicas.includes(id));
-  return spare.map((_, index) => spare[(index + turn) % spare.length]!);
+  const rackOf = (id: number): string | null | undefined => view.node(id)?.rack;
+  const serving = Array.from(servingBrokerIds(view), (id) => view.node(id)!);
+  const left = spreadOrder(serving, turn).filter((id) => !replicas.includes(id));
+  const chosen: number[] = [];
+  const neighbours = (id: number): number =>
+    [...replicas, ...chosen].filter((other) => rackOf(other) === rackOf(id)).length;
+  const bestFirst = byRules<number>(
+    (id) => slowFollower(view, id) !== undefined,
+    neighbours,
+    (id) => catchUpEndMs(view, id) !== undefined,
+  );
+  while (left.length > 0) chosen.push(left.sort(bestFirst).shift()!);
+  return chosen;
 }
 
 const newBrokerIds = (view: StoredCluster, count: number): readonly number[] =>
@@ -70,11 +86,13 @@ const newBrokerIds = (view: StoredCluster, count: number): readonly number[] =>
 /** Undefined if no broker can take a replica of the first partition. */
 export function moreReplicas(view: StoredCluster, partitions: readonly Partition[]): Repair | undefined {
   const all = partitions.slice(0, maxPlanned).map((partition, turn) => {
-    const lacking = effectiveMinIsr(view, partition) - countedReplicas(view, partition);
+    const minIsr = effectiveMinIsr(view, partition);
+    const lacking = minIsr - countedReplicas(view, partition);
     const spare = spareBrokers(view, partition.replicas, turn);
     const newCount = hasFewReplicas(view, partition) ? Math.max(0, lacking - spare.length) : 0;
     // One replica more than the minimum lets a broker restart.
-    const added = [...spare.slice(0, lacking + 1), ...newBrokerIds(view, newCount)];
+    const wantedCount = Math.max(lacking, minIsr + 1 - partition.replicas.length);
+    const added = [...spare.slice(0, wantedCount), ...newBrokerIds(view, newCount)];
     return { partition, newCount, replicas: [...partition.replicas, ...added] };
   });
   const moves = acceptedMoves(view, all).filter(
@@ -83,7 +101,14 @@ export function moreReplicas(view: StoredCluster, partitions: readonly Partition
   if (moves[0] !== all[0]) return undefined;
   return {
     kind: 'more-replicas',
-    text: withExtent(['Add replicas with a reassignment.'], moves.length, partitions.length),
+    text: withExtent(
+      [
+        'Add replicas with a reassignment, up to {0} in a partition.',
+        Math.max(...moves.map(({ replicas }) => replicas.length)),
+      ],
+      moves.length,
+      partitions.length,
+    ),
     commands: [...additions(Math.max(...moves.map(({ newCount }) => newCount))), moveCommand(view, partitions[0]!)],
     plan: planFor(moves),
     isSafe: true,
@@ -100,15 +125,11 @@ function acceptedMoves<Move extends { readonly replicas: readonly number[] }>(
   return moves.filter(({ replicas }, index) => index === 0 || replicas.every(isPresent));
 }
 
+/** Only the trial says how many partitions the plan mends. */
 function withExtent(text: Phrase, planned: number, affected: number): Phrase {
   if (planned < affected)
-    return [
-      '{0} The plan covers {1} of the {2} partitions with this cause. Ask again afterwards.',
-      text,
-      planned,
-      affected,
-    ];
-  return planned > 1 ? ['{0} The plan covers all {1} partitions with this cause.', text, planned] : text;
+    return ['{0} The plan has only {1}, so ask again afterwards.', text, countPhrase(planned, 'partition')];
+  return planned > 1 ? ['{0} The plan has {1} partitions.', text, planned] : text;
 }
 
 export const additions = (count: number): readonly Words[] =>
@@ -172,8 +193,9 @@ export function replicaReplacement(view: StoredCluster, partition: Partition): R
 /** The replicas of a partition without the brokers that are gone, and how many brokers must be added for them. */
 function replacementOf(view: StoredCluster, partition: Partition, turn: number) {
   const [gone, wanted] = [goneReplicas(view, partition), targetReplicas(partition)];
-  const spare = spareBrokers(view, wanted, turn);
-  const lacking = Math.max(0, wanted.filter((id) => gone.includes(id)).length - spare.length);
+  const staying = wanted.filter((id) => !gone.includes(id));
+  const spare = spareBrokers(view, staying, turn);
+  const lacking = Math.max(0, wanted.length - staying.length - spare.length);
   const newCount = addNodeProblem(view) || lacking >= maxAdditions ? 0 : lacking;
   const free = [...spare, ...newBrokerIds(view, newCount)];
   return { partition, newCount, replicas: wanted.flatMap((id) => (gone.includes(id) ? (free.shift() ?? []) : id)) };

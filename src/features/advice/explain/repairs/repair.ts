@@ -2,6 +2,7 @@ import type { Phrase } from '../../../../base/text/phrase';
 import type { Words } from '../diagnosis/trials';
 import type { NewLeader } from '../partition/newLeader';
 import type { Price } from './damage';
+import type { Outcome } from './outcome';
 
 /** A way to end a symptom. `--format json` prints these fields. */
 export interface Repair {
@@ -22,10 +23,12 @@ export interface Repair {
   readonly commands: readonly Words[];
   /** The content of plan.json, which a command reads. */
   readonly plan?: string;
-  /** It loses no record, takes no partition offline, and makes no loss more likely. */
+  /** It loses no record, leaves no partition worse off, and weakens no protection. */
   readonly isSafe: boolean;
   /** What it has cost on a copy, without the records that `newLeader` names. */
   readonly price?: Price | undefined;
+  /** The whole cluster after it, on that copy. */
+  readonly outcome?: Outcome;
   /** Set if it gives a partition a leader again. */
   readonly newLeader?: NewLeader;
 }

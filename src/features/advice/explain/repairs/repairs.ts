@@ -20,11 +20,11 @@ import {
   moreReplicas,
   planFile,
   replicaReplacement,
-  serverOptions,
   underMinimumLike,
 } from './reassignmentPlans';
 import type { Repair } from './repair';
 import { type CommandStep, commandStep, commandsOf, stepsThatStart } from './repairSteps';
+import { alterTopic } from './settingRepairs';
 
 /** Waits until the sessions of dead brokers have expired. */
 export const settleCommand: Words = ['kafka-lab', 'settle'];
@@ -95,11 +95,6 @@ function offsetReset(view: StoredCluster, problems: readonly OffsetProblem[]): R
   });
   const text: Phrase = ['Move the group to the first offset that it has not read. The missing records do not return.'];
   return { kind: 'reset-offset', text, commands, isSafe: true };
-}
-
-/** The command that changes the settings of a partition's topic. */
-export function alterTopic(view: StoredCluster, { topic, leader }: Partition, ...change: Words): Words {
-  return ['kafka-configs', ...serverOptions(view, leader), '--alter', '--topic', topic, ...change];
 }
 
 /** The commands that restart brokers with these lines in server.properties. */

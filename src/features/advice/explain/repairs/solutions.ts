@@ -10,10 +10,10 @@ import type { ClusterSession } from '../../../../storage/sessions/clusterSession
 import { causeOfLastElection } from '../../../common/checks/reasons';
 import { suggestedAddress } from '../../../common/command/hints/suggestedServer';
 import type { RunTrial, Words } from '../diagnosis/trials';
-import { comeToRest, waitOnCopy } from '../diagnosis/trialWait';
+import { waitOnCopy } from '../diagnosis/trialWait';
 import { acknowledgedLosses, lossCount, type NewLeader, type NextLeader } from '../partition/newLeader';
 import { addressForElection, electionCommand, leaderCandidates, longWaitMs } from '../partition/nextLeader';
-import { type Damage, damageIn, isFree, priceOf } from './damage';
+import { aftermathOf, type Baseline, outageCount } from './outcome';
 import { replicaReplacement } from './reassignmentPlans';
 import { lostSince, type RecordsBefore, risksOf } from './recordsAtRisk';
 import type { Repair } from './repair';
@@ -176,15 +176,13 @@ export async function leaderRepairs(
     completeInOriginal,
   }: SolutionPlan,
   next: NextLeader | null,
-  damageBefore: Damage,
+  baseline: Baseline,
 ): Promise<readonly Solution[]> {
   const isLongWait = next !== null && next.atMs - nowMs >= longWaitMs;
   if (needsNoCommand(partition.leader, next) && !isLongWait) return [];
   const inspect = (copy: ClusterSession) => {
     const elected = waitForLeader(copy, partition, records);
-    if (!elected) return undefined;
-    comeToRest(copy);
-    return { ...elected, price: priceOf(damageBefore, copy.read(damageIn), partition) };
+    return elected && { ...elected, after: aftermathOf(copy, elected.atMs) };
   };
   const attempt = async (
     kind: Repair['kind'],
@@ -192,9 +190,9 @@ export async function leaderRepairs(
     plan?: string,
   ): Promise<Solution | undefined> => {
     const steps = { commands, ...(plan && { plan }) };
-    const outcome = commands.length > 0 && (await runTrial(stepsWithPlan(steps), inspect));
-    if (!outcome) return undefined;
-    const { leader, lost, atMs, price } = outcome;
+    const elected = commands.length > 0 && (await runTrial(stepsWithPlan(steps), inspect));
+    if (!elected) return undefined;
+    const { leader, lost, atMs, after } = elected;
     const isSooner =
       next && (partition.leader === noLeader || isLongWait) && atMs < next.atMs && lost.length === next.lost.length;
     if (next && !isSooner && lost.length >= next.lost.length) return undefined;
@@ -205,11 +203,12 @@ export async function leaderRepairs(
       ...(hasEarlierLoss && { hasEarlierLoss }),
       ...(completeInOriginal && { isInCopy: true }),
     };
+    const judgement = await baseline.judge(after, partition);
     return {
       kind,
       ...steps,
-      isSafe: kind !== 'fewer-replicas' && lost.length === 0 && !completeInOriginal && isFree(price),
-      price,
+      ...judgement,
+      isSafe: judgement.isSafe && lost.length === 0 && !completeInOriginal,
       newLeader,
     };
   };
@@ -222,6 +221,13 @@ export async function leaderRepairs(
     if (solution && lossOf(solution) < lossToBeat) returned.set(parts, solution);
   }
   const found = [...returned.values()];
+  // One broker may give this partition a leader, while others need the rest too.
+  const all = returns.at(-1)!;
+  if (found.length > 0 && !returned.has(all.parts) && found.every(({ outcome }) => outageCount(outcome) > 0)) {
+    const whole = await attempt('restore', all.commands);
+    const fewestLeft = Math.min(...found.map(({ outcome }) => outageCount(outcome)));
+    if (whole && lossOf(whole) === 0 && outageCount(whole.outcome) < fewestLeft) found.push(whole);
+  }
   const elected = election && (await attempt('unclean-election', election));
   const isQuorum = (parts: readonly Part[]) => parts.every((part) => votingReplicas.includes(part));
   // If the quorum's return elects a leader by itself, the election adds nothing.

@@ -1,10 +1,11 @@
 import { joinPhrases } from '../../../../base/text/phrase';
 import type { Suspect } from '../diagnosis/suspects';
 import type { SymptomCase } from '../diagnosis/symptomCase';
-import type { SymptomEnd, SymptomTrials } from '../diagnosis/symptomTrials';
+import type { SymptomTrials } from '../diagnosis/symptomTrials';
 import type { Words } from '../diagnosis/trials';
 import { longWaitMs } from '../partition/nextLeader';
-import { type Damage, isFree, priceOf } from './damage';
+import type { Damage } from './damage';
+import type { Aftermath } from './outcome';
 import type { Repair } from './repair';
 import { commandsOf } from './repairSteps';
 import { stepsWithPlan } from './repairs';
@@ -26,7 +27,7 @@ export async function testedRepairs(
   return repairs;
 }
 
-/** The repairs for a symptom that ends by itself at `endsAtMs`. Saving time is not worth a weaker setting. */
+/** The repairs for a symptom that ends by itself at `endsAtMs`. Saving time is worth no risk and no further replica. */
 export async function fasterRepairs(
   trials: SymptomTrials,
   known: SymptomCase,
@@ -34,8 +35,9 @@ export async function fasterRepairs(
   endsAtMs: number,
 ): Promise<readonly Repair[]> {
   if (endsAtMs - known.nowMs < longWaitMs) return [];
-  const otherRepairs = known.otherRepairs.filter(({ isSafe }) => isSafe);
-  return testedRepairs(trials.before(endsAtMs), { ...known, otherRepairs }, causes);
+  const otherRepairs = known.otherRepairs.filter(({ isSafe, kind }) => isSafe && kind !== 'more-replicas');
+  const repairs = await testedRepairs(trials.before(endsAtMs), { ...known, otherRepairs }, causes);
+  return repairs.filter(({ isSafe }) => isSafe);
 }
 
 function removingCommands(causes: readonly Suspect[]): readonly Words[] {
@@ -50,15 +52,16 @@ async function testRemoval(
   const commands = removingCommands(causes);
   const text = joinPhrases(causes.map(({ advice }) => advice).filter((advice) => advice !== undefined));
   if (text) {
-    const end = await trials.endWithout(causes);
-    return end && { kind: 'earlier-id', text, commands, ...judged(trials, end) };
+    const after = await trials.aftermath(trials.stepsThatRemove(causes));
+    return after && { kind: 'earlier-id', text, commands, ...(await judged(trials, after)) };
   }
   // Another leader may keep more records, so `leaderRepairs` compares the candidates instead.
   if (known.leadership === 'leaderless' && known.symptom.kind !== 'deletion') return undefined;
-  const end = commands.length > 0 ? await trials.endAfter(commands) : undefined;
-  if (!end) return undefined;
-  if (causes.some(({ kind }) => kind === 'wrong-address') && locksOthersOut(end, trials.damageBefore)) return undefined;
-  return { kind: 'restore', commands, ...judged(trials, end) };
+  const after = commands.length > 0 ? await trials.aftermath(commands) : undefined;
+  if (!after) return undefined;
+  const changesAddress = causes.some(({ kind }) => kind === 'wrong-address');
+  if (changesAddress && locksOthersOut(after.damage, trials.baseline.now.damage)) return undefined;
+  return { kind: 'restore', commands, ...(await judged(trials, after)) };
 }
 
 async function testOther(
@@ -68,20 +71,20 @@ async function testOther(
 ): Promise<Repair | undefined> {
   if (repair.kind === 'acks-1') return (await trials.deliversWithAcks1()) ? repair : undefined;
   const commands = [...preparation, ...repair.commands];
-  const end = await trials.endAfter(stepsWithPlan({ ...repair, commands }));
-  if (!end) return undefined;
-  const { isSafe, price } = judged(trials, end);
-  return { ...repair, commands, isSafe: repair.isSafe && isSafe, price };
+  const after = await trials.aftermath(stepsWithPlan({ ...repair, commands }));
+  if (!after) return undefined;
+  const judgement = await judged(trials, after);
+  return { ...repair, commands, ...judgement, isSafe: repair.isSafe && judgement.isSafe };
 }
 
 /** For example, a container that advertises localhost serves this computer, but no longer its followers. */
-function locksOthersOut({ damage: after }: SymptomEnd, before: Damage): boolean {
+function locksOthersOut(after: Damage, before: Damage): boolean {
   return after.wrongAddresses.some(
     ({ broker, from }) => !before.wrongAddresses.some((old) => old.broker === broker && old.from === from),
   );
 }
 
-function judged({ damageBefore }: SymptomTrials, { damage }: SymptomEnd): Pick<Repair, 'isSafe' | 'price'> {
-  const price = priceOf(damageBefore, damage);
-  return { isSafe: isFree(price), price };
+async function judged(trials: SymptomTrials, after: Aftermath): Promise<Pick<Repair, 'isSafe' | 'price' | 'outcome'>> {
+  const { outcome, ...judgement } = await trials.baseline.judge(after);
+  return { ...judgement, ...(trials.letsTimePass && { outcome }) };
 }

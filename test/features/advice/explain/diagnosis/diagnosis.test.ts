@@ -100,6 +100,7 @@ test('a broker that returns on this computer with another id is stopped, and the
   expect(repairs).toEqual([
     {
       kind: 'earlier-id',
+      outcome: { recovered: 1, later: [], remaining: [], worse: [], lessProtected: [], faults: [] },
       price: { lostRecords: 0, offlinePartitions: 0 },
       text: 'Give the broker its old id again: broker.id=2',
       commands: [
@@ -249,7 +250,7 @@ test('unused groups and a repeated cause are left out', async () => {
 test('two symptoms with one cause share their repair', async () => {
   const consumer = 'kafka-console-consumer --bootstrap-server localhost:9092 --topic t --timeout-ms 5000';
   const page = await lab().init('--profile 3.9-zk', create('1:2'), 'broker stop 2', consumer, 'explain');
-  expect(page).toMatch(/lacks replica 2.* Consumer groups cannot read/);
+  expect(page).toMatch(/Consumer groups cannot read.* lacks replica 2/);
   expect(page.match(/\$ kafka-lab broker start 2/g)).toHaveLength(1);
 });
 

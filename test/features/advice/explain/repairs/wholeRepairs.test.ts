@@ -29,15 +29,15 @@ async function applyRepair(lab, topic, kind) {
 const underMinimum = async (lab) =>
   (await lab.ok(`kafka-topics ${server} --describe --under-min-isr-partitions`)).match(/(?<=Topic: )\w+/g) ?? [];
 
-test('more replicas mend a whole topic, and leave out a topic with another cause', async () => {
+test('more replicas mend all topics that have too few for a minimum of their own', async () => {
   const lab = await labAfter(
     'kafka-lab init --profile 2.8-zk --seed 7',
     create('pay', `--partitions 3 --replication-factor 1 ${minimum}`),
     create('other', `--replication-factor 1 ${minimum}`),
   );
-  expect(oneLine(await lab.ok('kafka-lab explain pay'))).toContain('The plan covers all 3 partitions with this cause.');
-  expect(await applyRepair(lab, 'pay', 'more-replicas')).toEqual(['pay-0', 'pay-1', 'pay-2']);
-  expect(await underMinimum(lab)).toEqual(['other']);
+  expect(oneLine(await lab.ok('kafka-lab explain pay'))).toContain('Afterwards: 4 partitions recovered, and none with');
+  expect(await applyRepair(lab, 'pay', 'more-replicas')).toEqual(['pay-0', 'pay-1', 'pay-2', 'other-0']);
+  expect(await underMinimum(lab)).toEqual([]);
 });
 
 test("more replicas mend all topics that have the brokers' minimum", async () => {

@@ -1,0 +1,84 @@
+import { byRules } from '../../../../base/orderedRules';
+import { partitionText } from '../../../../base/protocol/topicPartition';
+import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { offsetsTopic, transactionsTopic } from '../../../../sim/model/topicNames';
+import { offsetProblems } from '../../../views/status/offsetProblems';
+import { causeGroups } from '../diagnosis/causeGroups';
+import type { Diagnosis } from '../diagnosis/diagnosis';
+import {
+  controllerSymptom,
+  coordinatorSymptom,
+  noBrokerSymptom,
+  nodeSymptoms,
+  offsetSymptom,
+  partitionSymptom,
+  type Symptom,
+} from '../diagnosis/symptoms';
+import type { Trouble } from '../diagnosis/troubles';
+
+/** A group of partitions that has no diagnosis. `--format json` prints these fields. */
+export interface OtherCause {
+  /** `kafka-lab explain` takes it, and then diagnoses the cause. */
+  readonly subject: string;
+  readonly troubles: readonly Trouble[];
+}
+
+export interface ClusterSymptoms {
+  readonly symptoms: readonly Symptom[];
+  readonly otherCauses: readonly OtherCause[];
+}
+
+/**
+ * The symptoms of the controller, of each group of partitions with one cause, of groups and of transactions.
+ * @param maxGroups each one needs its own trials
+ */
+export function clusterSymptoms(view: StoredCluster, maxGroups: number): ClusterSymptoms {
+  const groups = causeGroups(view);
+  const deleting = view.topics().flatMap((each) => (each.deleting ? view.partitions(each) : []));
+  const symptoms = [
+    ...noBrokerSymptom(view),
+    ...controllerSymptom(view),
+    ...groups
+      .slice(0, maxGroups)
+      .flatMap(({ example: { partition, kind }, troubles }) =>
+        partitionSymptom(view, [partition], [kind]).map((symptom) => ({ ...symptom, troubles })),
+      ),
+    ...partitionSymptom(view, deleting, ['deletion']),
+  ];
+  const ofCoordinator = (topic: string): readonly Symptom[] =>
+    symptoms.some((each) => each.partition?.topic === topic && !isHarmlessSoFar(each))
+      ? []
+      : coordinatorSymptom(view, topic);
+  if (symptoms.length === 0 || isUsed(view, offsetsTopic)) symptoms.push(...ofCoordinator(offsetsTopic));
+  if (isUsed(view, transactionsTopic)) symptoms.push(...ofCoordinator(transactionsTopic));
+  if (symptoms.length === 0) symptoms.push(...nodeSymptoms(view).slice(0, 1));
+  return {
+    symptoms: [...symptoms, ...offsetSymptom(view, offsetProblems(view))],
+    otherCauses: groups
+      .slice(maxGroups)
+      .map(({ example, troubles }) => ({ subject: partitionText(example.partition), troubles })),
+  };
+}
+
+const isHarmlessSoFar = ({ kind }: Pick<Symptom, 'kind'>): boolean => kind === 'waiting-move' || kind === 'small-isr';
+
+/** An outage comes before a risk, and one that lasts before one that ends by itself. No fix brings an offset back. */
+export const worstFirst = byRules<Diagnosis>(
+  ({ kind }) => kind === 'group-offset',
+  isHarmlessSoFar,
+  ({ kind, endsAtMs }) => kind !== 'no-controller' && Boolean(endsAtMs),
+);
+
+/** A client that could not create its coordinator's topic has left only its command. */
+const wordsOfClients = {
+  [offsetsTopic]: /^kafka-.*consumer/,
+  [transactionsTopic]: /transactional[.-]id|^--transaction-duration-ms/,
+} as const;
+
+function isUsed(view: StoredCluster, topic: keyof typeof wordsOfClients): boolean {
+  if (view.topic(topic)) return true;
+  return view.past
+    .latestCommandLines()
+    .flat()
+    .some((word) => wordsOfClients[topic].test(word));
+}

@@ -1,0 +1,115 @@
+import { joinPhrases, type Phrase } from '../../../../base/text/phrase';
+import { timeText } from '../../../../base/text/timeText';
+import type { Diagnosis } from '../diagnosis/diagnosis';
+import { commandLines, joinedDiagnoses, printDiagnoses } from '../diagnosis/diagnosisPage';
+import { troubleList } from '../diagnosis/troubles';
+import type { ExplainPrinter } from '../printer';
+import type { OtherCause } from './clusterSymptoms';
+
+const indent = 2;
+/** A fix with more rows of commands, such as a long plan, would push everything else off a screen. */
+const maxCommandRows = 10;
+
+/** How much of the cluster's page is printed. */
+export interface Detail {
+  readonly showsHistory: boolean;
+  readonly showsPreferredLeaders: boolean;
+  readonly showsLongFixes: boolean;
+  /** The number of diagnoses that appear with their fixes. */
+  readonly fullCount: number;
+  readonly fixCount: number;
+  readonly noteCount: number;
+  /** The number of further diagnoses that get a few lines each. The others are counted. */
+  readonly briefCount: number;
+}
+
+export const allDetails: Detail = {
+  showsHistory: true,
+  showsPreferredLeaders: true,
+  showsLongFixes: true,
+  fullCount: Infinity,
+  fixCount: Infinity,
+  noteCount: Infinity,
+  briefCount: Infinity,
+};
+
+/** What a full screen gives up, in this order. */
+const cuts: readonly Partial<Detail>[] = [
+  { showsHistory: false },
+  { showsPreferredLeaders: false },
+  { showsLongFixes: false },
+  { fullCount: 1 },
+  { fixCount: 2 },
+  { noteCount: 2 },
+  { fixCount: 1 },
+  { briefCount: 1 },
+  { noteCount: 0 },
+  { briefCount: 0 },
+  { fixCount: 0 },
+];
+
+/** The most detail with which `print` fits the screen. */
+export function fittingDetail(
+  printer: ExplainPrinter,
+  print: (printer: ExplainPrinter, detail: Detail) => void,
+): Detail {
+  let detail = allDetails;
+  for (const cut of cuts) {
+    if (printer.rowsOf((silent) => print(silent, detail)) <= printer.rowsLeft) break;
+    detail = { ...detail, ...cut };
+  }
+  return detail;
+}
+
+/** Returns the number of fixes that it has left out. */
+export function printProblems(
+  printer: ExplainPrinter,
+  diagnoses: readonly Diagnosis[],
+  otherCauses: readonly OtherCause[],
+  { fullCount, fixCount, briefCount, showsLongFixes }: Detail,
+): number {
+  const joined = joinedDiagnoses(diagnoses);
+  const isShort = (repair: Diagnosis['repairs'][number]): boolean =>
+    printer.rowsOf((silent) => silent.printCommands(commandLines(repair), 2 * indent)) <= maxCommandRows;
+  const full = joined.slice(0, fullCount).map((diagnosis) => {
+    // A weaker fix must not stand in the place of a safe one that is too long.
+    const firstLong = showsLongFixes ? -1 : diagnosis.repairs.findIndex((each) => !isShort(each));
+    return {
+      ...diagnosis,
+      repairs: diagnosis.repairs.slice(0, Math.min(fixCount, firstLong < 0 ? Infinity : firstLong)),
+    };
+  });
+  printDiagnoses(printer, full);
+  const further = joined.slice(full.length);
+  for (const each of further.slice(0, briefCount)) printer.printText(briefText(each), indent);
+  const counted = further.slice(briefCount);
+  for (const each of counted.filter(({ troubles }) => !troubles)) printer.printText(each.sentences[0]!, indent);
+  const others = [...counted.filter(({ troubles }) => troubles), ...otherCauses];
+  if (others.length > 0) {
+    const troubles = troubleList(others.flatMap((each) => each.troubles!));
+    printer.printText(['Other causes affect {0}. See: {1}', troubles, commandFor(others[0]!)], indent);
+  }
+  const repairCount = (some: readonly Diagnosis[]): number => some.flatMap(({ repairs }) => repairs).length;
+  return repairCount(joined) - repairCount(full);
+}
+
+const commandFor = ({ subject }: { readonly subject: string }): string => `kafka-lab explain ${subject || '--all'}`;
+
+function briefText(diagnosis: Diagnosis): Phrase {
+  const { troubles, sentences, causes, endsAtMs } = diagnosis;
+  const what: Phrase = troubles ? ['Another cause affects {0}.', troubleList(troubles)] : sentences[0]!;
+  const proved = joinPhrases(causes.filter(({ isProved }) => isProved).map(({ text }) => text));
+  if (proved) return ['{0} Cause: {1}. See: {2}', what, proved, commandFor(diagnosis)];
+  if (endsAtMs) return ['{0} It ends by itself at {1}. See: {2}', what, timeText(endsAtMs), commandFor(diagnosis)];
+  return ['{0} See: {1}', what, commandFor(diagnosis)];
+}
+
+/** Undefined if the page has left out nothing. */
+export function omissionText(fixCount: number, problemCount: number, lacksHistory: boolean): Phrase | undefined {
+  const parts: Phrase[] = [];
+  if (fixCount > 0) parts.push(fixCount === 1 ? ['1 more fix'] : ['{0} more fixes', fixCount]);
+  if (problemCount > 0) parts.push(problemCount === 1 ? ['1 other problem'] : ['{0} other problems', problemCount]);
+  if (lacksHistory) parts.push(['the last command']);
+  const list = joinPhrases(parts, '{0}, {1}');
+  return list && ['{0} also shows {1}.', 'kafka-lab explain --all', list];
+}

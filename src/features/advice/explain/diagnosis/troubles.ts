@@ -1,0 +1,92 @@
+import { partitionText } from '../../../../base/protocol/topicPartition';
+import { countPhrase, joinPhrases, type Phrase } from '../../../../base/text/phrase';
+import { hasActiveLeader } from '../../../../sim/log/replication';
+import type { Partition } from '../../../../sim/model/cluster';
+import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { isInternalTopic } from '../../../../sim/model/topicNames';
+import { confirmsWrites, unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
+import { storesState } from '../../../views/status/internalTopics';
+import { reassignmentOf } from '../../../views/status/reassignments';
+import { unreachableBroker } from '../cluster/broker';
+
+// The worst symptom of every partition, without its sentences. So it is quick enough for the whole cluster.
+
+/** The worst comes first. {0} is a number of partitions, and {1} has their names. */
+const troubleLabels = {
+  'no-leader': '{0} without a leader ({1})',
+  'no-writes': '{0} where acks=all fails or waits ({1})',
+  'waiting-move': '{0} with an unfinished move ({1})',
+  'small-isr': '{0} with a replica out of sync ({1})',
+} as const;
+
+export type TroubleKind = keyof typeof troubleLabels;
+const troubleKinds = Object.keys(troubleLabels) as readonly TroubleKind[];
+
+/** `--format json` prints these fields. */
+export interface Trouble {
+  readonly partition: string;
+  readonly kind: TroubleKind;
+}
+
+export interface TroubledPartition {
+  readonly partition: Partition;
+  readonly kind: TroubleKind;
+  /** Whether the user's clients reach its leader. */
+  readonly isReachable: boolean;
+}
+
+/** A worse trouble has a lower rank. A partition without one has the highest. */
+export const rankOf = (kind: TroubleKind | undefined): number =>
+  kind ? troubleKinds.indexOf(kind) : troubleKinds.length;
+
+/** Whether applications notice it. */
+export const isOutage = (kind: string): boolean => kind === 'no-leader' || kind === 'no-writes';
+
+/** Includes Kafka's own topics, but none that is being deleted. */
+export function troubledPartitions(view: StoredCluster): readonly TroubledPartition[] {
+  const reachable = new Map<number, boolean>();
+  const reaches = (leader: number): boolean => {
+    if (!reachable.has(leader)) reachable.set(leader, unreachableBroker(view, leader).length === 0);
+    return reachable.get(leader)!;
+  };
+  const found: TroubledPartition[] = [];
+  for (const topic of view.topics())
+    for (const partition of topic.deleting ? [] : view.partitions(topic)) {
+      const isLed = hasActiveLeader(view, partition);
+      const isReachable = isLed && reaches(partition.leader);
+      const kind = isLed ? troubleWithLeader(view, partition, isReachable) : 'no-leader';
+      if (kind) found.push({ partition, kind, isReachable });
+    }
+  return found;
+}
+
+function troubleWithLeader(view: StoredCluster, partition: Partition, isReachable: boolean): TroubleKind | undefined {
+  const takesWrites = isInternalTopic(partition.topic) ? storesState : confirmsWrites;
+  if (!isReachable || unmeetableSizeLimit(view, partition) !== undefined || !takesWrites(view, partition))
+    return 'no-writes';
+  if (reassignmentOf(partition)) return 'waiting-move';
+  return partition.replicas.some((id) => !partition.isr.includes(id)) ? 'small-isr' : undefined;
+}
+
+export const asTrouble = ({ partition, kind }: TroubledPartition): Trouble => ({
+  partition: partitionText(partition),
+  kind,
+});
+
+const maxNamed = 3;
+
+/** The first few names. A count stands before them, so the others are not counted again. */
+export function firstNames(names: readonly string[]): string {
+  return [...names.slice(0, maxNamed), ...(names.length > maxNamed ? ['...'] : [])].join(', ');
+}
+
+/** One phrase for each kind, the worst first: "2 partitions without a leader (pay-0, pay-1)". */
+export function troubleCounts(troubles: readonly Trouble[]): readonly Phrase[] {
+  return troubleKinds.flatMap((kind): Phrase[] => {
+    const names = troubles.filter((each) => each.kind === kind).map(({ partition }) => partition);
+    return names.length > 0 ? [[troubleLabels[kind], countPhrase(names.length, 'partition'), firstNames(names)]] : [];
+  });
+}
+
+/** @param troubles at least one */
+export const troubleList = (troubles: readonly Trouble[]): Phrase => joinPhrases(troubleCounts(troubles))!;

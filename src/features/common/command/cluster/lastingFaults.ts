@@ -1,0 +1,26 @@
+import type { Phrase } from '../../../../base/text/phrase';
+import type { FaultKind } from '../../../../sim/model/faults';
+import type { ClusterView } from '../../../../sim/model/turn';
+import { isZooKeeperFault } from '../../../../sim/model/zooKeeperState';
+
+const maxNamedFaults = 3;
+
+/** A mode, and the faults that only follow from another one or from a setting. The user knows none by this name. */
+const unnamedKinds: readonly FaultKind[] = [
+  'stepwise',
+  'wrong-address',
+  'offline-dir',
+  'unreported-dir',
+  'pending-shutdown',
+];
+
+/** The user's faults of nodes, links and disks, such as "slow-follower 3". */
+export function lastingFaults(view: ClusterView): readonly string[] {
+  const faults = view.faults().filter((fault) => !isZooKeeperFault(fault) && !unnamedKinds.includes(fault.kind));
+  return faults.map(({ kind, target }) => `${kind} ${target}`.trimEnd());
+}
+
+export function faultList(faults: readonly string[]): Phrase {
+  const named = faults.slice(0, maxNamedFaults).join('; ');
+  return faults.length > maxNamedFaults ? ['{0}, and {1} more', named, faults.length - maxNamedFaults] : named;
+}
