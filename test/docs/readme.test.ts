@@ -14,7 +14,9 @@ const { scripts } = JSON.parse(read('package.json'));
 
 test.each(['README.md', 'README.ko.md'])('the first 30 lines of %s start the project and show a failover', (page) => {
   const firstScreen = read(page).split('\n').slice(0, 30);
-  expect(firstScreen.join('\n')).toMatch(/failover\.(?:ko\.)?png.*Node 20.*--global.*broker stop 1.*--describe.*Leader: 2/s);
+  expect(firstScreen.join('\n')).toMatch(
+    /failover\.(?:ko\.)?png.*Node 20.*--global.*broker stop 1.*--describe.*Leader: 2/s,
+  );
   expect(firstScreen.join('\n')).not.toMatch(/elr|kraft/i);
   const tour = page === 'README.md' ? 'npm start' : 'npm start -- --lang ko';
   expect(firstScreen).toEqual(expect.arrayContaining(['    npm ci', `    ${tour}`, '    npm test']));

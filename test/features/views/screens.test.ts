@@ -45,6 +45,21 @@ test.each([
   expect(heightOf(afterKill), afterKill).toBeLessThanOrEqual(22);
 });
 
+test.each(['en', 'ko'])('with five causes, explain fits the screen in %s, and leads to the rest', async (language) => {
+  const { piped, show } = await clusterWith(120, { profile: '2.8-zk', language });
+  const create = (topic, options) => piped(`kafka-topics ${server} --create --topic ${topic} ${options}`);
+  await create('few', '--partitions 40 --replication-factor 1 --config min.insync.replicas=2');
+  await create('tiny', '--replica-assignment 3 --config max.message.bytes=10');
+  await create('single', '--replica-assignment 1');
+  for (const line of ['fault slow-follower 2', 'produce orders a --acks 1', 'broker stop 1'])
+    await piped(`kafka-lab ${line}`);
+  const text = await show('kafka-lab explain');
+  expect(heightOf(text), text).toBeLessThanOrEqual(22);
+  expect(text).toMatch(/\$ kafka-lab broker start 1.*kafka-lab explain --all/s);
+  const all = await show('kafka-lab explain --all');
+  for (const name of ['few-', 'tiny-0', 'orders-', 'max.message.bytes']) expect(all).toContain(name);
+});
+
 test('a terminal gets the summary of status last, and a cause above its effects. A pipe does not', async () => {
   const { piped, show } = await clusterWith(1);
   for (const options of ['', '--all']) expect(await show(`kafka-lab status ${options}`)).toMatch(/no problems$/);

@@ -1,4 +1,5 @@
-// Judges the answer of plain `kafka-lab explain` on the whole cluster. It reads the cluster, and uses no code of the advice.
+// Judges the answer of plain `kafka-lab explain` on the whole cluster.
+// It reads the cluster, and uses no code of the advice.
 import { effectiveMinIsr, hasActiveLeader, isFetchingFrom } from '../../../src/sim/log/replication';
 import type { Console } from '../console';
 

@@ -41,6 +41,17 @@ export const rehearsalSentences = {
     '{0} 뒤, 스로틀이 걸린 레플리카가 모두 따라잡으면 재시작합니다',
   'The restarts begin after {0}, with {1} in sync again. An earlier stop can interrupt more partitions.':
     '{0} 뒤, {1}{이/가} 다시 동기화된 상태에서 재시작합니다. 더 일찍 멈추면 더 많은 파티션이 중단될 수 있습니다.',
+  'In sync again after {0}: {1}. The restarts begin after {2}, when the cluster has settled.':
+    '{0} 뒤에 다시 동기화되는 브로커: {1}. 재시작은 클러스터가 안정되는 {2} 뒤에 시작합니다.',
+  'Some replicas are on frozen brokers. Before the rolling restart, run: {0}':
+    '일부 레플리카가 멈춘 브로커에 있습니다. 롤링 재시작 전에 실행할 명령: {0}',
+  'The rehearsal waits {0} for these brokers to catch up after a start: {1}. You must wait for full ISRs too.':
+    '리허설이 시작 후 따라잡도록 {0} 동안 기다리는 브로커: {1}. 실제 작업에서도 ISR이 모두 복구될 때까지 기다리세요.',
+  'At {0}/s the reassignment takes about {1}. That includes a wait of {2}, because {3}':
+    '{0}/s로 재할당하면 약 {1} 걸립니다. 그중 {2}{은/는} 대기 시간입니다. 이유: {3}',
+  'two replicas in one rack, while another has none': '레플리카가 없는 랙이 있는데 한 랙에 둘이 배치됨',
+  'A voter is away, so each of these brokers loses the KRaft quorum when it restarts: {0}. Bring {1} back first.':
+    '투표 노드가 빠져 있어 재시작하면 KRaft 쿼럼이 깨지는 브로커: {0}. {1}{을/를} 먼저 복구하세요.',
   'Some replicas are on brokers that are down. Brokers to start before the rolling restart: {0}':
     '일부 레플리카가 죽은 브로커에 있습니다. 롤링 재시작 전에 시작할 브로커: {0}',
   'Lagging brokers should restart earlier. Try: kafka-lab rehearse restart --safe-order':

@@ -55,9 +55,16 @@ export function* lossLines(loss: BrokerLoss, canvas: Canvas, showAll: boolean): 
 /** What is interrupted while the brokers restart one after another. */
 export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: boolean): Iterable<string> {
   const { paint } = canvas;
-  const { restarts, waitedMs, waitedFor, catchUpMs, startFirst, hasBetterOrder } = result;
+  const { restarts, waitedMs, waitedFor, catchUpMs, startFirst, resumeFirst, hasBetterOrder } = result;
   const idsOf = (some: readonly Restart[]) => some.map(({ broker }) => broker).join(', ');
-  if (waitedMs > 0)
+  if (waitedFor?.inSyncMs !== undefined)
+    yield* sentenceLines(canvas, [
+      'In sync again after {0}: {1}. The restarts begin after {2}, when the cluster has settled.',
+      durationPhrase(waitedFor.inSyncMs),
+      brokersPhrase(waitedFor.brokers),
+      durationPhrase(waitedFor.durationMs),
+    ]);
+  else if (waitedMs > 0)
     yield* sentenceLines(canvas, [
       'The restarts begin after {0}, when the throttled replicas have caught up',
       durationPhrase(waitedMs),
@@ -94,14 +101,23 @@ export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: b
       'Some replicas are on brokers that are down. Brokers to start before the rolling restart: {0}',
       startFirst.join(', '),
     ]);
+  if (resumeFirst)
+    yield* sentenceLines(canvas, [
+      'Some replicas are on frozen brokers. Before the rolling restart, run: {0}',
+      `kafka-lab fault resume ${resumeFirst.join(' ')}`,
+    ]);
   if (hasBetterOrder)
     yield* sentenceLines(canvas, [
       'Lagging brokers should restart earlier. Try: kafka-lab rehearse restart --safe-order',
     ]);
-  if (catchUpMs)
+  const waiting = restarts.filter(({ hasWaited }) => hasWaited);
+  if (catchUpMs && waiting.length > 0)
     yield* sentenceLines(canvas, [
-      'After each start, the rehearsal waits {0} for the broker to catch up. You must wait for full ISRs too.',
+      waiting.length === restarts.length
+        ? 'After each start, the rehearsal waits {0} for the broker to catch up. You must wait for full ISRs too.'
+        : 'The rehearsal waits {0} for these brokers to catch up after a start: {1}. You must wait for full ISRs too.',
       durationPhrase(catchUpMs),
+      idsOf(waiting),
     ]);
   const longestMs = Math.max(...restarts.map(({ durationMs }) => durationMs));
   yield* sentenceLines(canvas, [

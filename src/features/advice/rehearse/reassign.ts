@@ -1,7 +1,7 @@
 import { toText } from '../../../base/bytes';
 import { findException, type JavaException } from '../../../base/jvm/exception';
 import { partitionText } from '../../../base/protocol/topicPartition';
-import type { Message, Phrase } from '../../../base/text/phrase';
+import { joinPhrases, type Message, type Phrase } from '../../../base/text/phrase';
 import { fileSystem } from '../../../host/host';
 import type { ToolResult } from '../../../host/interfaces/shell';
 import { join } from '../../../host/paths';
@@ -18,11 +18,15 @@ import { hasStaleMetadata } from '../../../sim/model/linkedNodes';
 import { addressText } from '../../../sim/model/listeners';
 import { servingBrokerIds } from '../../../sim/model/liveness';
 import { bootstrapServer } from '../../../sim/model/ports';
+import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../sim/model/turn';
 import { commandsThatPrint } from '../../../sim/story/knowledgeText';
 import { Reachability } from '../../../sim/story/reachability';
 import { fileBytes } from '../../common/command/arguments/fileBytes';
 import { type CliContext, CliRefusal } from '../../common/command/context';
+import { type RackTest, sharedRackTest } from '../../common/harm/sharedRack';
+import { replicaObstacle } from '../../common/obstacles/replicaObstacles';
+import { lastJoinMs } from './joinTimes';
 import { brokerRisks } from './risks';
 import { withTemporaryCopy } from './temporaryCopy';
 import { type Follower, listsThrottledReplicas, slowestFollower, throttleRisks } from './throttles';
@@ -52,6 +56,8 @@ export interface Move extends ZnodeReassignment {
   readonly isBelowMinIsr: boolean;
   /** The replicas are in fewer racks than before, and at least two of them share a rack. */
   readonly losesRack: boolean;
+  /** The plan puts two replicas into one rack although another rack has none, and `losesRack` does not say so. */
+  readonly sharesRack?: true;
 }
 
 /** What a plan does to the cluster. */
@@ -63,6 +69,12 @@ export interface Reassignment {
   readonly throttle: number | null;
   /** The time until the last replica has its copy; null without a throttle, or if the plan never completes. */
   readonly durationMs: number | null;
+  /** Set if new replicas must wait for more than their throttle. `durationMs` includes that. */
+  readonly wait?: {
+    /** The cluster time (ms) until the last of them is in sync, if nothing limits the copying. */
+    readonly durationMs: number;
+    readonly text: Phrase;
+  };
   /** The busiest broker comes first. Running reassignments count too, because they share the throttle. */
   readonly brokers: readonly Traffic[];
   readonly partitions: readonly Move[];
@@ -70,6 +82,9 @@ export interface Reassignment {
   readonly wrongLogDirs: readonly string[];
   readonly judgement: Judgement;
 }
+
+/** The tool and the controller need some time for any plan. A longer one (ms) is a wait. */
+const minWaitMs = 5000;
 
 /** The supported options of kafka-reassign-partitions. */
 export interface ReassignOptions {
@@ -88,7 +103,7 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
     const { folder } = copy;
     const planFile = join(folder, 'plan.json');
     fileSystem().write(planFile, plan);
-    const { server, plannedMoves, brokers, copyMs, knowledge, faults, unknowns, isLow, isTiny } = copy.use(
+    const { server, plannedMoves, brokers, copyMs, late, begin, knowledge, faults, unknowns, isLow, isTiny } = copy.use(
       (session) => {
         return session.read((view) => {
           const traffic = planTraffic(view, parseReassignments(toText(plan)), throttle);
@@ -108,7 +123,8 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
           ];
           const isLow = !!throttle && traffic.brokers.length > 0 && canBeUsedUpByWrites(view, throttle);
           const isTiny = throttle !== null && canBeUsedUp(view, throttle);
-          return { server: reachableServer(view), isLow, isTiny, knowledge, faults, unknowns, ...traffic };
+          const begin = { nowMs: view.nowMs, offset: view.past.nextOffset() };
+          return { server: reachableServer(view), begin, isLow, isTiny, knowledge, faults, unknowns, ...traffic };
         });
       },
     );
@@ -139,16 +155,20 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
     const wrongLogDirs = subject && 'replicaWithWrongDir' in subject ? [subject.replicaWithWrongDir] : [];
     if (exitCode !== 0 && wrongLogDirs.length === 0)
       throw refusalOf({ failure, message: toolMessage(texts) }, file, plan, knowledge);
-    const partitions = await copy.useLastTime((session) => {
+    const { partitions, waitMs } = await copy.useLastTime((session) => {
       session.settle();
       return session.read((view) => {
-        const moves = plannedMoves.map((move) => moveOf(view, move));
+        const sharesRack = sharedRackTest(view, servingBrokerIds(view));
+        const moves = plannedMoves.map((move) => moveOf(view, move, sharesRack));
         if (throttle) faults.push(...tinyThrottleRisks(view, moves, throttle));
-        return moves;
+        const joinMs = lastJoinMs(view, late?.followers ?? [], begin.offset) ?? begin.nowMs;
+        return { partitions: moves, waitMs: joinMs - begin.nowMs };
       });
     });
     const isComplete = partitions.every((move) => move.isComplete);
-    const durationMs = isComplete ? copyMs : null;
+    // A tiny throttle is part of the trial, so its time would count twice.
+    const wait = late && isComplete && !isTiny && waitMs >= minWaitMs && { durationMs: waitMs, text: late.reason };
+    const durationMs = isComplete && copyMs !== null ? Math.max(copyMs, wait ? waitMs + late.copyMs : 0) : null;
     const judgement = judgePlan(!isComplete || partitions.some(isWeakened), faults, unknowns, wrongLogDirs, knowledge);
     const canStall = isComplete && isLow;
     return {
@@ -156,6 +176,7 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
       ...(canStall && { canStall }),
       throttle,
       durationMs,
+      ...(wait && { wait }),
       brokers,
       partitions,
       wrongLogDirs,
@@ -164,8 +185,8 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
   });
 }
 
-function isWeakened({ isBelowMinIsr, losesRack, replicas, replicasBefore }: Move): boolean {
-  return isBelowMinIsr || losesRack || replicas.length < replicasBefore.length;
+function isWeakened({ isBelowMinIsr, losesRack, sharesRack, replicas, replicasBefore }: Move): boolean {
+  return isBelowMinIsr || losesRack || sharesRack || replicas.length < replicasBefore.length;
 }
 
 /** A wrong log directory is a risk. But a copy that has not read the directories cannot tell whether it is wrong. */
@@ -282,7 +303,7 @@ function loadOf({ sentBytes, receivedBytes }: Traffic): number {
 }
 
 /** Computes the bytes that each move and each broker must copy, and the time for that, before the plan is executed. */
-function planTraffic(view: ClusterView, targets: readonly ZnodeReassignment[], rate: number | null) {
+function planTraffic(view: StoredCluster, targets: readonly ZnodeReassignment[], rate: number | null) {
   const throttled: ThrottledReplica[] = [];
   const traffic = new Map<number, Traffic>();
   const serving = servingBrokerIds(view);
@@ -315,17 +336,41 @@ function planTraffic(view: ClusterView, targets: readonly ZnodeReassignment[], r
   return {
     plannedMoves,
     copyMs: rate ? copyDurationMs(view, throttled) : null,
+    late: lateFollowers(view, plannedMoves, throttled),
     brokers: [...traffic.values()].sort((one, other) => loadOf(other) - loadOf(one) || one.broker - other.broker),
   };
 }
 
-function moveOf(view: ClusterView, { target, before, bytes }: PlannedMove): Move {
+/** The replicas that cannot begin to copy now, such as those on a broker that is catching up. */
+function lateFollowers(view: StoredCluster, moves: readonly PlannedMove[], throttled: readonly ThrottledReplica[]) {
+  const reasons = new Map<number, Phrase>();
+  const followers = moves
+    .flatMap(({ target, before }) =>
+      target.replicas
+        .filter((id) => !before.isr.includes(id))
+        .map((broker): Follower => ({ partition: before, broker })),
+    )
+    .filter(({ partition, broker }) => {
+      const obstacle = replicaObstacle(view, partition, broker);
+      if (obstacle && obstacle.kind !== 'throttle') reasons.set(broker, obstacle.text);
+      return obstacle && obstacle.kind !== 'throttle';
+    });
+  const reason = joinPhrases([...reasons.values()].slice(0, 3));
+  const copyMs = copyDurationMs(
+    view,
+    throttled.filter(({ follower }) => reasons.has(follower)),
+  );
+  return reason === undefined ? undefined : { followers, reason, copyMs };
+}
+
+function moveOf(view: ClusterView, { target, before, bytes }: PlannedMove, sharesRack: RackTest): Move {
   const { replicas, leader, isr, addingReplicas } = findPartition(view, target) ?? before;
   const isComplete = replicas.join() === target.replicas.join() && addingReplicas.length === 0;
   const replicasBefore = before.replicas.filter((id) => !before.addingReplicas.includes(id));
   const neededBrokers = leader === noLeader ? replicasBefore : target.replicas.filter((id) => !isr.includes(id));
   // A broker without a known rack counts as a separate rack.
   const racks = (ids: readonly number[]) => new Set(ids.map((id) => view.node(id)?.rack ?? id)).size;
+  const losesRack = racks(target.replicas) < Math.min(racks(replicasBefore), target.replicas.length);
   return {
     ...target,
     replicasBefore,
@@ -338,6 +383,7 @@ function moveOf(view: ClusterView, { target, before, bytes }: PlannedMove): Move
     isBelowMinIsr: [leader, target.replicas[0]].some(
       (id) => target.replicas.length < minInsyncReplicas(view, target.topic, id),
     ),
-    losesRack: racks(target.replicas) < Math.min(racks(replicasBefore), target.replicas.length),
+    losesRack,
+    ...(!losesRack && sharesRack(target.replicas) && !sharesRack(replicasBefore) && { sharesRack: true }),
   };
 }

@@ -71,12 +71,20 @@ function growthRemarks(moves: readonly Move[]): readonly Phrase[] {
 }
 
 /** Says how long the plan takes, or what the user must add to find that out. */
-function durationOrHint({ brokers: [busiest], throttle, durationMs }: Reassignment): Phrase {
+function durationOrHint({ brokers: [busiest], throttle, durationMs, wait }: Reassignment): Phrase {
   // `busiest` is undefined if no broker has data to copy. The real partitions may still have data.
   // `kafka-lab init --like` knows their sizes only if it gets the output of kafka-log-dirs.
   if (!busiest)
     return ['If the real partitions have data, copy the cluster again and add the output of kafka-log-dirs --describe'];
   if (throttle === null) return ['Add --throttle BYTES_PER_SECOND to see how long it takes'];
+  if (wait)
+    return [
+      'At {0}/s the reassignment takes about {1}. That includes a wait of {2}, because {3}',
+      sizeText(throttle),
+      durationPhrase(durationMs!),
+      durationPhrase(wait.durationMs),
+      wait.text,
+    ];
   return [
     'At {0}/s the reassignment takes about {1}. Broker {2} needs the most time. New records make it longer',
     sizeText(throttle),
@@ -86,7 +94,7 @@ function durationOrHint({ brokers: [busiest], throttle, durationMs }: Reassignme
 }
 
 function problemsOf(move: Move): readonly Phrase[] {
-  const { isComplete, waitsFor, isBelowMinIsr, losesRack, replicas, replicasBefore } = move;
+  const { isComplete, waitsFor, isBelowMinIsr, losesRack, sharesRack, replicas, replicasBefore } = move;
   const problems: Phrase[] = [];
   if (!isComplete)
     problems.push(waitsFor.length > 0 ? ['stuck until broker {0} is in sync', waitsFor.join(', ')] : ['stuck']);
@@ -94,6 +102,7 @@ function problemsOf(move: Move): readonly Phrase[] {
   if (replicas.length < replicasBefore.length)
     problems.push(['fewer replicas than before: {0} -> {1}', replicasBefore.length, replicas.length]);
   if (losesRack) problems.push(['in fewer racks than before']);
+  if (sharesRack) problems.push(['two replicas in one rack, while another has none']);
   return problems;
 }
 

@@ -9,6 +9,7 @@ import { CheckFailed, type CliContext, CliRefusal, CliUsageError, causeOf } from
 import { printHintLine } from '../../common/command/hints/hint';
 import { localized } from '../../common/command/language';
 import { type Canvas, terminalCanvas } from '../../common/command/printing/canvas';
+import { inEnglish } from '../../common/command/printing/claimData';
 import type { FormatOption } from '../../common/command/printing/output';
 import { lossLines, orderLines, restartLines } from './lines';
 import type { Outage } from './outages';
@@ -115,7 +116,7 @@ export async function rehearseReassignment(
   const { judgement, partitions, ...summary } = result;
   if (options.format === 'json')
     printEnvelope(context.print, 'rehearsed-reassignment', {
-      ...summary,
+      ...inEnglish(summary),
       ...judgementData(judgement),
       partitions: partitions.values(),
     });

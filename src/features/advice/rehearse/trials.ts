@@ -10,6 +10,7 @@ import type { ClusterView } from '../../../sim/model/turn';
 import { changeNodes, leadsPartitions, waitForCatchUp, waitForShutdown } from '../../../sim/operations/nodes';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { CliRefusal } from '../../common/command/context';
+import { lastJoinMs } from './joinTimes';
 import { safeOrder, shrunkPartitions } from './order';
 import { type Outage, OutageTracker } from './outages';
 import { worstFirst } from './ranking';
@@ -52,6 +53,8 @@ export interface Restart {
   readonly staysBehind: boolean;
   /** No controller can be active while the broker is down. */
   readonly losesController: boolean;
+  /** It has needed the time of `kafka-lab replication catch-up`. A broker with nothing to copy does not. */
+  readonly hasWaited?: true;
   readonly outages: readonly Outage[];
 }
 
@@ -63,12 +66,20 @@ export interface RollingRestart {
    * throttle. It is 0 if there was no such broker.
    */
   readonly waitedMs: number;
-  /** The brokers that have caught up before the first restart, and the cluster time (ms) until that restart. */
-  readonly waitedFor?: { readonly brokers: readonly number[]; readonly durationMs: number };
+  /** The brokers that have caught up before the first restart. */
+  readonly waitedFor?: {
+    readonly brokers: readonly number[];
+    /** The cluster time (ms) until that restart. */
+    readonly durationMs: number;
+    /** The time until the last of them was in sync. Missing if that is the same. */
+    readonly inSyncMs?: number;
+  };
   /** The time (ms) of `kafka-lab replication catch-up`. Missing if it is 0. */
   readonly catchUpMs?: number;
   /** Dead brokers that the user should start first, because their partitions or the quorum cannot lose another one. */
   readonly startFirst: readonly number[];
+  /** The same for frozen brokers, which cannot be started. Missing if there are none. */
+  readonly resumeFirst?: readonly number[];
   /** Another order would interrupt fewer partitions, because lagging brokers would catch up earlier. */
   readonly hasBetterOrder: boolean;
   readonly judgement: Judgement;
@@ -124,18 +135,15 @@ function controllerRisks(restarts: readonly Restart[], stoppedVoters: readonly C
     stoppedVoters.map(({ role, id }) => nodePhrase(role, id)),
     '{0}, {1}',
   );
-  return [
-    toStart
-      ? [
-          'A voter is down, so each of these brokers loses the KRaft quorum when it restarts: {0}. Start {1} first.',
-          ids.join(', '),
-          toStart,
-        ]
-      : [
-          'The cluster has no controller while one of these brokers restarts: {0}. It has too few controllers.',
-          ids.join(', '),
-        ],
-  ];
+  const names = ids.join(', ');
+  if (!toStart)
+    return [
+      ['The cluster has no controller while one of these brokers restarts: {0}. It has too few controllers.', names],
+    ];
+  const sentence = stoppedVoters.some(({ process }) => process === 'paused')
+    ? 'A voter is away, so each of these brokers loses the KRaft quorum when it restarts: {0}. Bring {1} back first.'
+    : 'A voter is down, so each of these brokers loses the KRaft quorum when it restarts: {0}. Start {1} first.';
+  return [[sentence, names, toStart]];
 }
 
 /**
@@ -151,20 +159,22 @@ export function restartBrokers(
   const running = session.read((view) => view.nodes().filter((node) => isBroker(node) && node.process === 'running'));
   if (running.length === 0) {
     const first = session.read((view) => view.nodes().find(isBroker));
-    const command = offering('recovery', first ? `kafka-lab broker start ${first.id}` : 'kafka-server-start FILE');
+    const verb = first?.process === 'paused' ? 'fault resume' : 'broker start';
+    const command = offering('recovery', first ? `kafka-lab ${verb} ${first.id}` : 'kafka-server-start FILE');
     throw new CliRefusal(['No broker is running. Start one: {0}', command]);
   }
   const ids = running.map(({ id }) => id).sort((one, other) => one - other);
   const beginMs = session.currentTimeMs;
   const firstOffset = session.read((view) => view.past.nextOffset());
   const before = session.read((view) => ({ survey: surveyPartitions(view), moves: reassignmentRisks(view) }));
+  const behindBefore = ids.filter((id) => before.survey.outOfSyncIds.has(id));
+  const lagging = session.read((view) => behindBefore.flatMap((id) => [...followersOn(view, id)]));
   // Settle first, so that the effects of earlier failures are not counted for the restarts.
   session.settle();
   if (!session.read((view) => view.controller.quorum.hasMajority(view)))
     throw new CliRefusal(['No controller is active, so a restarted broker cannot return. See: kafka-lab status']);
   const tracker = session.read((view) => new OutageTracker(view));
   const { faults, stoppedVoters, caughtUpIds } = session.read((view) => {
-    const behindBefore = ids.filter((id) => before.survey.outOfSyncIds.has(id));
     const behindNow = behindBefore.length > 0 ? surveyPartitions(view).outOfSyncIds : new Set();
     return {
       faults: brokerRisks(view, () => true),
@@ -173,6 +183,9 @@ export function restartBrokers(
     };
   });
   const settledMs = session.currentTimeMs - beginMs;
+  const caughtUp = lagging.filter(({ broker }) => caughtUpIds.includes(broker));
+  const inSyncMs = session.read((view) => lastJoinMs(view, caughtUp, firstOffset) ?? view.nowMs) - beginMs;
+  const catchUpMs = session.read((view) => view.catchUpTimeMs());
   const wasThrottled = running.some(({ throttledSinceMs }) => throttledSinceMs !== null);
   const waitedMs = wasThrottled && session.read((view) => hasThrottleAddedTime(view, firstOffset)) ? settledMs : 0;
   const shrunkIsrs = session.read(shrunkPartitions);
@@ -202,6 +215,7 @@ export function restartBrokers(
     writes.writeTo(session.read((view) => tracker.changedSinceLastCall(view)));
     if (mayBeThrottled) throttled.push(session.read((view) => slowestFollower(view, followersOn(view, broker))));
     changeNodes(session, cause, 'broker', [broker], startNode);
+    const startedMs = session.currentTimeMs;
     atOnce(waitForCatchUp(session, broker));
     return session.read((view) => ({
       broker,
@@ -209,6 +223,7 @@ export function restartBrokers(
       outages: worstFirst(tracker.outagesSinceLastCall(view)),
       staysBehind: tracker.isBehind(broker),
       losesController,
+      ...(catchUpMs > 0 && view.nowMs - startedMs >= catchUpMs && { hasWaited: true as const }),
     }));
   });
   const neededIds = new Set(shrunkIsrs.flatMap(({ outOfSync }) => outOfSync));
@@ -241,14 +256,20 @@ export function restartBrokers(
     }
     return judge(hasInterruption(restarts), risks, unknowns, writes.risks);
   });
-  const catchUpMs = session.read((view) => view.catchUpTimeMs());
+  const absent = session.read((view) => view.nodes().filter(({ id }) => neededIds.has(id) && !ids.includes(id)));
+  const absentIds = (areFrozen: boolean): number[] =>
+    absent
+      .flatMap(({ id, process }) => ((process === 'paused') === areFrozen ? id : []))
+      .sort((one, other) => one - other);
+  const waitedFor = { brokers: caughtUpIds, durationMs: settledMs, ...(inSyncMs < settledMs && { inSyncMs }) };
   return {
     judgement,
     restarts,
     waitedMs,
-    ...(caughtUpIds.length > 0 && settledMs > 0 && { waitedFor: { brokers: caughtUpIds, durationMs: settledMs } }),
+    ...(caughtUpIds.length > 0 && settledMs > 0 && { waitedFor }),
     ...(catchUpMs > 0 && { catchUpMs }),
-    startFirst: [...neededIds].filter((id) => !ids.includes(id)).sort((one, other) => one - other),
+    startFirst: absentIds(false),
+    ...(absentIds(true).length > 0 && { resumeFirst: absentIds(true) }),
     // `safeOrder` moves the controller to the end. That does not count as better, so pass -1 (`noLeader`) as its id.
     hasBetterOrder: order !== 'safe' && safeOrder(shrunkIsrs, restartOrder, noLeader).join() !== restartOrder.join(),
   };

@@ -5,6 +5,7 @@ import { type Partition, targetReplicas } from '../../../sim/model/cluster';
 import { isBroker } from '../../../sim/model/liveness';
 import { isInternalTopic, offsetsTopic, transactionsTopic } from '../../../sim/model/topicNames';
 import type { ClusterView } from '../../../sim/model/turn';
+import { sharedRackTest } from '../../common/harm/sharedRack';
 import { nameList } from './effects';
 
 const riskSentences = {
@@ -23,15 +24,17 @@ export interface LayoutRisk {
 /** The risks of partitions of one topic that another layout on the same brokers would avoid. */
 export function layoutRisks(view: ClusterView, partitions: readonly Partition[]): readonly LayoutRisk[] {
   const brokers = view.nodes().filter(isBroker);
-  const rackOf = new Map(brokers.map(({ id, rack }) => [id, rack]));
-  const rackCount = new Set(brokers.flatMap(({ rack }) => rack ?? [])).size;
+  const sharesRack = sharedRackTest(
+    view,
+    brokers.map(({ id }) => id),
+  );
   const hasRisk = (kind: LayoutRisk['kind'], partition: Partition) => {
-    const racks = targetReplicas(partition).map((id) => rackOf.get(id));
-    if (kind === 'shared-rack') return racks.every(Boolean) && new Set(racks).size < Math.min(racks.length, rackCount);
-    if (kind === 'one-replica') return racks.length === 1 && brokers.length > 1;
+    const replicas = targetReplicas(partition);
+    if (kind === 'shared-rack') return sharesRack(replicas);
+    if (kind === 'one-replica') return replicas.length === 1 && brokers.length > 1;
     // After a stop, the next leader's own minimum applies.
-    const needsAll = (leader: number) => effectiveMinIsr(view, { ...partition, leader }) === racks.length;
-    return racks.length > 1 && [partition.leader, ...targetReplicas(partition)].some(needsAll);
+    const needsAll = (leader: number) => effectiveMinIsr(view, { ...partition, leader }) === replicas.length;
+    return replicas.length > 1 && [partition.leader, ...replicas].some(needsAll);
   };
   const outages = new Map<string | undefined, Phrase>([
     [offsetsTopic, ['groups cannot commit']],

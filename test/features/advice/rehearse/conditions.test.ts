@@ -44,3 +44,69 @@ test('a lagging replica takes over if it is in the ELR', async () => {
     { topic: 'eligible', withoutLeaderMs: 9000, nextLeader: 2, isrSize: 1 },
   ]);
 });
+
+async function clusterAfter(...lines) {
+  const folder = terminalFolder();
+  for (const line of lines) await folder.succeed(line.startsWith('kafka-') ? line : `kafka-lab ${line}`);
+  return { ...folder, text: async (line) => (await folder.run(`kafka-lab ${line}`, { isTerminal: false })).out };
+}
+
+const planOf = (replicas) => JSON.stringify({ version: 1, partitions: [{ topic: 'pay', partition: 0, replicas }] });
+
+test('a rolling restart names a wait only for the brokers that have something to copy', async () => {
+  const { text, succeed } = await clusterAfter('init --seed 7', `${create} single --replica-assignment 3`);
+  await succeed('kafka-lab replication catch-up 45s');
+  expect(await text('rehearse restart')).not.toContain('waits');
+  await succeed(`${create} pay --replica-assignment 1:2`);
+  expect(await text('rehearse restart')).toContain(
+    'waits 45.0 s for these brokers to catch up after a start: 1, 2.',
+  );
+  expect(await text('rehearse restart 1 2')).toContain('After each start, the rehearsal waits 45.0 s');
+});
+
+test('a rolling restart gives the time at which a lagging broker is in sync', async () => {
+  const setUp = ['init --seed 7', `${create} pay --replica-assignment 2:1:3`, 'replication catch-up 2m'];
+  const { text, data, succeed, run } = await clusterAfter(...setUp, 'broker stop 2', 'broker start 2');
+  const { inSyncMs, durationMs } = (await data('kafka-lab rehearse restart')).waitedFor;
+  expect(inSyncMs).toBeLessThan(durationMs);
+  expect(await text('rehearse restart')).toContain(`In sync again after ${(inSyncMs / 1000).toFixed(1)} s: broker 2.`);
+  await succeed(`kafka-lab clock advance ${inSyncMs - 1}ms`);
+  expect((await run('kafka-lab assert "pay-0 isr 1,2,3"')).exitCode).toBe(1);
+  await succeed('kafka-lab clock advance 1ms');
+  await succeed('kafka-lab assert "pay-0 isr 1,2,3"');
+});
+
+test('a rolling restart offers the command that brings a frozen broker back', async () => {
+  const setUp = ['init --seed 7', `${create} pay --replica-assignment 1:2`, 'fault pause 1', 'clock advance 1m'];
+  const { text, succeed } = await clusterAfter(...setUp);
+  const answer = await text('rehearse restart');
+  expect(answer).not.toContain('Brokers to start');
+  await succeed(/kafka-lab fault resume.*/.exec(answer)![0]);
+  await succeed('kafka-lab assert "pay-0 isr 1,2"');
+});
+
+test('a move to a broker that is catching up takes until the real move ends', async () => {
+  const topics = [`${create} pay --replica-assignment 1:2`, `${create} other --replica-assignment 1:3`];
+  const lateStart = ['produce pay a b', 'replication catch-up 10m', 'broker stop 3', 'broker start 3'];
+  const { write, text, data, succeed } = await clusterAfter('init --seed 7', ...topics, ...lateStart);
+  write('plan.json', planOf([1, 3]));
+  const rehearsal = 'rehearse reassign plan.json --throttle 1000000';
+  expect(await text(rehearsal)).toContain('a wait of 10 min, because broker 3 has started, but is still catching up');
+  const { durationMs } = await data(`kafka-lab ${rehearsal}`);
+  const tool = 'kafka-reassign-partitions --bootstrap-server localhost:9092';
+  await succeed(`${tool} --execute --reassignment-json-file plan.json --throttle 1000000`);
+  await succeed(`kafka-lab clock advance ${Math.round(durationMs) - 2000}ms`);
+  expect((await succeed(`${tool} --list`)).out).toContain('pay-0');
+  await succeed('kafka-lab clock advance 4s');
+  expect((await succeed(`${tool} --list`)).out).not.toContain('pay-0');
+});
+
+test('a plan is not safe if it adds a replica to a used rack while another rack has none', async () => {
+  const racks = ['init --seed 7 --brokers 2 --broker-config broker.rack=a', 'broker add --rack b'];
+  const { write, text, data } = await clusterAfter(...racks, `${create} pay --replica-assignment 1`);
+  write('plan.json', planOf([1, 2]));
+  expect(await text('rehearse reassign plan.json')).toContain('two replicas in one rack, while another has none');
+  expect((await data('kafka-lab rehearse reassign plan.json')).verdict).toBe('not safe');
+  write('plan.json', planOf([1, 3]));
+  expect((await data('kafka-lab rehearse reassign plan.json')).verdict).toBe('safe');
+});

@@ -136,8 +136,10 @@ function printTopic(
     printer.printText(['{0} leads {1}. Its partitions: {2}', place, leads, nameList(partitions.map(String))], indent);
   }
   for (const { text } of answer.risks) printer.printText(['Risk: {0}', text], indent);
+  // On a screen, a problem needs the room of an ordinary retention.
+  const showsOrdinary = problems.length === 0 || !Number.isFinite(printer.rowsLeft);
   const records = answer.records
-    .filter(({ sentences }) => sentences.length > 0)
+    .filter(({ sentences, isNotable }) => sentences.length > 0 && (isNotable || showsOrdinary))
     .sort((one, other) => Number(other.isNotable) - Number(one.isNotable));
   if (records.length > 0) printer.printHeading(['Retention:']);
   printByPartition(printer, records);

@@ -49,7 +49,7 @@ export function causeGroups(view: StoredCluster): readonly CauseGroup[] {
   return groups.map(({ example, members }) => ({ example, troubles: members.flat().map(asTrouble) }));
 }
 
-/** The function that it returns lists what stands in the way of a partition's worst symptom. The list is never empty. */
+/** Returns a function that lists what stands in the way of a partition's worst symptom. Its list is never empty. */
 function reasonReader(view: StoredCluster): (troubled: TroubledPartition) => readonly string[] {
   const ofNodes = new Map<number, Obstacle | undefined>();
   const ofNode = (id: number): Obstacle | undefined => {

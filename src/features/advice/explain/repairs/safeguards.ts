@@ -3,6 +3,7 @@ import { type Partition, targetReplicas } from '../../../../sim/model/cluster';
 import { servingBrokerIds } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { protectionOn, protections, weakens } from '../../../common/harm/protections';
+import { sharedRackTest } from '../../../common/harm/sharedRack';
 
 /** What keeps the records of one partition safe. */
 interface Safeguards {
@@ -16,12 +17,7 @@ interface Safeguards {
 export type AllSafeguards = ReadonlyMap<string, Safeguards>;
 
 export function safeguardsIn(view: StoredCluster): AllSafeguards {
-  const rackOf = (id: number): string | null => view.node(id)?.rack ?? null;
-  const servingRacks = [...new Set([...servingBrokerIds(view)].map(rackOf))].filter((rack) => rack !== null);
-  const sharesRack = (replicas: readonly number[]): boolean => {
-    const racks = replicas.map(rackOf).filter((rack) => rack !== null);
-    return new Set(racks).size < racks.length && servingRacks.some((rack) => !racks.includes(rack));
-  };
+  const sharesRack = sharedRackTest(view, servingBrokerIds(view));
   const all = new Map<string, Safeguards>();
   for (const topic of view.topics().filter(({ deleting }) => !deleting)) {
     const byBroker = new Map<number, readonly string[]>();
