@@ -12,7 +12,7 @@ import { clientPhrases, Reachability } from '../../../sim/story/reachability';
 import { clientPlace } from '../../../storage/sessions/clientPlace';
 import { confirmsWrites } from '../../common/obstacles/blockedWrites';
 import { fullDisk, missedDecisions, sessionObstacle, slowFollower } from '../../common/obstacles/nodeObstacles';
-import { type Obstacle, type ObstacleTable, type Wording, worded } from '../../common/obstacles/obstacle';
+import { type Obstacle, type Wordings, worded } from '../../common/obstacles/obstacle';
 
 // A risk is a problem that exists before a rehearsal. The rehearsal has no steady traffic and no clients, so it would
 // not notice that a follower is slow, or that clients cannot reach a new leader.
@@ -63,28 +63,12 @@ export function outageRisks({ refusing }: PartitionSurvey): readonly Phrase[] {
   return [['Writes with acks=all already fail or wait in {0}: {1}', count, firstNames(refusing)]];
 }
 
-const wordings: ObstacleTable<Wording> = {
-  'missing-broker': 'as-is',
-  'never-started': 'as-is',
-  'not-running': 'as-is',
-  frozen: 'as-is',
+const wordings: Wordings = {
   'full-disk': (_, { nodes: [id] }) => ['A disk of broker {0} is full', id!],
-  'failed-dir': 'as-is',
   joining: sessionRisk,
   'blocked-heartbeats': sessionRisk,
   'missed-decisions': sessionRisk,
-  'zookeeper-down': 'as-is',
-  'zookeeper-emptied': 'as-is',
-  'no-voter-list': 'as-is',
-  'no-controller': 'as-is',
-  'no-leader': 'as-is',
-  cut: 'as-is',
-  delay: 'as-is',
-  'wrong-address': 'as-is',
-  unreachable: 'as-is',
   'slow-follower': (_, { nodes: [id] }) => ['Broker {0} is a slow follower', id!],
-  'catching-up': 'as-is',
-  throttle: 'as-is',
 };
 
 function sessionRisk(view: ClusterView, { nodes: [id] }: Obstacle): Phrase {

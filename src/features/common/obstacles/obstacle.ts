@@ -55,10 +55,9 @@ export type Removal =
 /** One entry for each kind. A new kind does not compile until each such table handles it. */
 export type ObstacleTable<Entry> = Readonly<Record<ObstacleKind, Entry>>;
 
-/** Pipes keep their released sentences, so a command may word an obstacle in its own way. */
-export type Wording = 'as-is' | ((view: StoredCluster, obstacle: Obstacle) => Phrase);
+/** The kinds that a command words in its own way, because pipes keep their released sentences. */
+export type Wordings = Partial<ObstacleTable<(view: StoredCluster, obstacle: Obstacle) => Phrase>>;
 
-export function worded(wordings: ObstacleTable<Wording>, view: StoredCluster, obstacle: Obstacle): Phrase {
-  const wording = wordings[obstacle.kind];
-  return wording === 'as-is' ? obstacle.text : wording(view, obstacle);
+export function worded(wordings: Wordings, view: StoredCluster, obstacle: Obstacle): Phrase {
+  return wordings[obstacle.kind]?.(view, obstacle) ?? obstacle.text;
 }

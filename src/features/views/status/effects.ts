@@ -8,11 +8,11 @@ import { isLinked } from '../../../sim/model/linkedNodes';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { offsetsTopic, transactionsTopic } from '../../../sim/model/topicNames';
 import { zooKeeperNotes } from '../../../sim/story/zooKeeperFailure';
+import { replicaObstacle } from '../../common/obstacles/replicaObstacles';
 import { storedGroups } from './groups';
 import { creationProblems, impossibleTopics, internalTopics, storesState } from './internalTopics';
 import { reassignmentOf } from './reassignments';
 import { replacedBrokers } from './replacedBrokers';
-import { presentReason } from './replicaReasons';
 
 /** What a problem of the cluster does to applications. `--format json` prints these fields. */
 export interface Effect {
@@ -149,7 +149,7 @@ export function coordinatorEffects(view: StoredCluster, partitions: readonly Par
 export function moveObstacles(view: StoredCluster, partition: Partition): readonly Phrase[] {
   const { notInSync } = reassignmentOf(partition)!;
   if (notInSync.length > 0)
-    return notInSync.map((id) => presentReason(view, partition, id)).filter((text) => text !== undefined);
+    return notInSync.map((id) => replicaObstacle(view, partition, id)?.text).filter((text) => text !== undefined);
   if (!view.controller.isAvailable(view)) return [['no controller is active that could end it']];
   // With KRaft, the change that brings the last replica into the ISR also ends the move.
   return [['its new replicas are in sync, but the controller looks again only after an ISR change or a restart']];

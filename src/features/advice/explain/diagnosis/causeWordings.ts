@@ -4,31 +4,14 @@ import { isPartOfCopying } from '../../../../sim/model/knowledge';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { commandOrReason } from '../../../../sim/story/causeText';
 import { nodeName } from '../../../common/obstacles/nodeObstacles';
-import { type Obstacle, type ObstacleTable, type Wording, worded } from '../../../common/obstacles/obstacle';
+import { type Obstacle, type Wordings, worded } from '../../../common/obstacles/obstacle';
 import { failedStarts, startCause } from './failedStarts';
 
-const wordings: ObstacleTable<Wording> = {
-  'missing-broker': 'as-is',
+const wordings: Wordings = {
   'never-started': (view, obstacle) => failedStartCause(view, obstacle) ?? obstacle.text,
   'not-running': (view, obstacle) => failedStartCause(view, obstacle) ?? stateWithCommand(view, obstacle),
   frozen: stateWithCommand,
   'full-disk': (view, { nodes: [id] }) => ['{0} has a full disk', nodeName(view, id!)],
-  'failed-dir': 'as-is',
-  joining: 'as-is',
-  'blocked-heartbeats': 'as-is',
-  'missed-decisions': 'as-is',
-  'zookeeper-down': 'as-is',
-  'zookeeper-emptied': 'as-is',
-  'no-voter-list': 'as-is',
-  'no-controller': 'as-is',
-  'no-leader': 'as-is',
-  cut: 'as-is',
-  delay: 'as-is',
-  'wrong-address': 'as-is',
-  unreachable: 'as-is',
-  'slow-follower': 'as-is',
-  'catching-up': 'as-is',
-  throttle: 'as-is',
 };
 
 /** How `explain` names an obstacle as a cause. The sentence offers no command, because a repair needs a trial. */

@@ -14,12 +14,12 @@ import { isZooKeeperStopped } from '../../../../sim/model/zooKeeperState';
 import { brokersPhrase } from '../../../../sim/story/basicEvents';
 import { confirmsWrites, hangingFollowers, unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
 import { nodeProblem } from '../../../common/obstacles/nodeObstacles';
+import { replicaObstacle } from '../../../common/obstacles/replicaObstacles';
 import { metadataOutage, moveEffects, nameList } from '../../../views/status/effects';
 import { creationProblems, outageOf, storesState } from '../../../views/status/internalTopics';
 import { type OffsetProblem, offsetProblems } from '../../../views/status/offsetProblems';
 import { reassignmentOf, reassignmentText } from '../../../views/status/reassignments';
 import { replacedBrokers } from '../../../views/status/replacedBrokers';
-import { presentReason } from '../../../views/status/replicaReasons';
 import { unreachableBroker } from '../cluster/broker';
 import { deletionText } from '../cluster/topicOrigin';
 import { leaderCandidates } from '../partition/nextLeader';
@@ -93,7 +93,7 @@ const partitionFacts = {
     partition.replicas
       .filter((id) => !partition.isr.includes(id) && !partition.addingReplicas.includes(id))
       .map((id) => {
-        const reason = presentReason(view, partition, id) ?? copiedOutsideIsr(view, partition, id);
+        const reason = replicaObstacle(view, partition, id)?.text ?? copiedOutsideIsr(view, partition, id);
         return [
           'The ISR of {0} lacks replica {1}: {2}.',
           partitionText(partition),

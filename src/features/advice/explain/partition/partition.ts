@@ -14,11 +14,11 @@ import { existingPartition } from '../../../../sim/operations/operation';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { whyOutOfSync } from '../../../common/checks/reasons';
 import type { CliContext } from '../../../common/command/context';
+import { replicaObstacle } from '../../../common/obstacles/replicaObstacles';
 import { coordinatorEffects, type Effect, metadataOutage, moveObstacles } from '../../../views/status/effects';
 import { type ImpossibleTopic, impossibleTopics } from '../../../views/status/internalTopics';
 import { type LayoutRisk, layoutRisks } from '../../../views/status/layoutRisks';
 import { type Reassignment, reassignmentOf } from '../../../views/status/reassignments';
-import { presentReason } from '../../../views/status/replicaReasons';
 import { type StaleLeader, staleLeaders } from '../../../views/status/staleLeaders';
 import { linkWarnings, unreachableLeader } from '../cluster/broker';
 import { type Causes, causesOf, copiedOutsideIsr } from '../diagnosis/causes';
@@ -215,7 +215,7 @@ function inspectPartition(
   const candidates = leaderCandidates(partition);
   const copy = knowledgeOf(view);
   const outOfSyncReasons = (id: number): readonly Phrase[] => {
-    const obstacle = view.node(id)?.process === 'running' && presentReason(view, partition, id);
+    const obstacle = view.node(id)?.process === 'running' && replicaObstacle(view, partition, id)?.text;
     const reason = obstacle || copiedOutsideIsr(view, partition, id, causes);
     return reason ? [reason] : whyOutOfSync(view, partition, [id]);
   };
@@ -235,7 +235,7 @@ function inspectPartition(
           reassignment.notInSync.length === 0
             ? moveObstacles(view, partition)
             : reassignment.notInSync.flatMap((id) =>
-                isThrottled(view, id) && !presentReason(view, partition, id)
+                isThrottled(view, id) && !replicaObstacle(view, partition, id)
                   ? [['a throttle limits how fast broker {0} copies the log', id] as const]
                   : outOfSyncReasons(id),
               ),

@@ -16,7 +16,7 @@ import {
   voterListObstacle,
   zooKeeperObstacle,
 } from '../../../../common/obstacles/nodeObstacles';
-import { type Obstacle, type ObstacleTable, type Wording, worded } from '../../../../common/obstacles/obstacle';
+import { type Obstacle, type Wordings, worded } from '../../../../common/obstacles/obstacle';
 import { absenceOf, fetchObstacle } from '../../../../common/obstacles/replicaObstacles';
 import { causeText, failedStartCause } from '../../diagnosis/causeWordings';
 
@@ -28,28 +28,11 @@ export type Blockers = readonly Phrase[];
 /** The first list that is not empty. */
 export const firstOf = (...lists: readonly Blockers[]): Blockers => lists.find(({ length }) => length > 0) ?? [];
 
-const wordings: ObstacleTable<Wording> = {
-  'missing-broker': 'as-is',
+const wordings: Wordings = {
   'never-started': causeText,
   'not-running': (view, obstacle) => failedStartCause(view, obstacle) ?? endOfProcess(view, obstacle),
   frozen: (view, { nodes: [id] }) => ['{0} is frozen', nodeName(view, id!)],
   'full-disk': causeText,
-  'failed-dir': 'as-is',
-  joining: 'as-is',
-  'blocked-heartbeats': 'as-is',
-  'missed-decisions': 'as-is',
-  'zookeeper-down': 'as-is',
-  'zookeeper-emptied': 'as-is',
-  'no-voter-list': 'as-is',
-  'no-controller': 'as-is',
-  'no-leader': 'as-is',
-  cut: 'as-is',
-  delay: 'as-is',
-  'wrong-address': 'as-is',
-  unreachable: 'as-is',
-  'slow-follower': 'as-is',
-  'catching-up': 'as-is',
-  throttle: 'as-is',
 };
 
 /** `explain` adds the command that has ended the process. That is too long here, and may name other nodes. */
