@@ -33,18 +33,17 @@ const blemishes: Record<string, (file: string) => string> = {
 describe('a learner who follows only the screen reaches the end of lab 45', () => {
   // The same files and logs at the beginning of a step lead to the same rest of the lab.
   const statesThatFinish = new Set<string>();
-  const stateOf = (shell: TypedShell, step: number) =>
-    JSON.stringify([shell.prompt, ...[...brokerFiles, ...logs].map((name) => textOf(shell, name))]) +
-    (step <= 2 ? textOf(shell, 'plan.json') : '');
+  const stateOf = (shell: TypedShell) => {
+    const names = [...brokerFiles, ...logs, ...(/45\.[12]/.test(shell.prompt) ? ['plan.json'] : [])];
+    return JSON.stringify([shell.prompt, ...names.map((name) => textOf(shell, name))]);
+  };
 
-  async function finish(shell: TypedShell, learner: ScreenFollower, firstStep: number): Promise<void> {
+  async function finish(shell: TypedShell, learner: ScreenFollower): Promise<void> {
     const states: string[] = [];
-    for (let step = firstStep + 1; step <= 5; step++) {
-      await learner.goOnUntil(() => shell.prompt.includes(`45.${step}`));
-      states.push(stateOf(shell, step));
-      if (statesThatFinish.has(states.at(-1)!)) break;
-    }
-    if (!statesThatFinish.has(states.at(-1) ?? '')) await learner.finish();
+    await learner.goOnUntil(() => {
+      if (learner.beginsStep) states.push(stateOf(shell));
+      return learner.hasFinished || statesThatFinish.has(states.at(-1)!);
+    });
     for (const state of states) statesThatFinish.add(state);
   }
 
@@ -66,7 +65,7 @@ describe('a learner who follows only the screen reaches the end of lab 45', () =
       const screen = await learner.type(group.map(damages[way] ?? blemishes[way]!).join('; '));
       const matters = way in damages && (group[0] !== 'plan.json' || step <= 2);
       if (matters) expect(screen, group[0]).toMatch(new RegExp(`✗.*${group[0]}`));
-      await finish(shell, learner, step);
+      await finish(shell, learner);
     }
   });
 

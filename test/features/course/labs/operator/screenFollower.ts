@@ -9,6 +9,8 @@ function commandsOn(screen: string): string[] {
 export class ScreenFollower {
   /** Each typed line, and what it has printed. */
   transcript = '';
+  /** The last line has printed the heading of a step. */
+  beginsStep = false;
   private open: string[] = [];
 
   constructor(private readonly shell: TypedShell) {}
@@ -17,6 +19,7 @@ export class ScreenFollower {
     const screen = await this.shell.type(line);
     this.transcript += `>>> ${line}\n${screen}`;
     const text = oneLine(screen);
+    this.beginsStep = /\(step \d of 5\)/.test(text);
     const wayBack = /(?:again|[Gg]o back(?: with)?): (reset|kafka-lab lab (?:back|goto \d))/.exec(text)?.[1];
     const wayOn = /(?:Go on|the question|you are ready): (next|answer)/.exec(text)?.[1];
     const commands = commandsOn(screen).map((command) => (command.includes('…') ? 'hint' : command));
