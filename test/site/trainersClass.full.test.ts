@@ -64,6 +64,15 @@ describe.skipIf(!browserPath)("the trainers' class in the page", () => {
     expect(String((await trainer.download('Download')).buffer)).toContain('1 of 1 missed lab 45');
   });
 
+  test('the guide stays at a start that has failed', async () => {
+    const visitor = new Visitor(await browser.open());
+    const { terminal, guide } = visitor;
+    await terminal.run('kafka-lab lab start 45 && kafka-lab lab goto 4');
+    for (const line of ['kafka-server-start -daemon broker1.properties', 'sleep 15']) await terminal.run(line);
+    await guide.locator('[data-state="finished"]', { hasText: 'sleep 15' }).waitFor();
+    await visitor.waitForText(guide.locator('[data-state="next"]'), 'kafka-server-start');
+  });
+
   test('a phone gets the download in lab 45, also after a reload and from another folder', async () => {
     const phone = { viewport: { width: 390, height: 800 }, hasTouch: true, isMobile: true };
     const visitor = new Visitor(await browser.open(phone));

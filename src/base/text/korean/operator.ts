@@ -6,7 +6,8 @@ export const operatorSentences = {
     '{0} 파일의 기존 설정이 사라졌습니다. >는 파일을 덮어쓰고, >>는 끝에 덧붙입니다.',
   '{0} no longer has {1}.': '{0} 파일에서 {1} 설정이 없어졌습니다.',
   'Kafka cannot start from {0}: {1}': '{0} 파일로는 Kafka를 시작할 수 없습니다: {1}',
-  '{0} is an intact version of it.': '{0} 파일에 온전한 내용이 남아 있습니다.',
+  '{0} is an intact version, but it may lack your edits.':
+    '{0} 파일에 온전한 내용이 남아 있습니다. 최근에 고친 내용은 없을 수 있습니다.',
   'Repair the file, or start the step again: {0}': '파일을 고치거나 단계를 다시 시작하세요: {0}',
   'The damage is older than this step. Repair the file, or go back: {0}':
     '이 단계 전에 손상된 파일입니다. 파일을 고치거나 앞 단계로 돌아가세요: {0}',

@@ -301,7 +301,7 @@ export class LabPrinter {
   private printDamagedFiles(files: readonly FileDamage[], wayBack: string): void {
     for (const { what, intactCopy } of files) {
       this.printMistake(what, undefined);
-      if (intactCopy !== undefined) this.print(['{0} is an intact version of it.', intactCopy]);
+      if (intactCopy !== undefined) this.print(['{0} is an intact version, but it may lack your edits.', intactCopy]);
     }
     if (wayBack.endsWith(' reset')) this.print(['Repair the file, or start the step again: {0}', wayBack]);
     else this.print(['The damage is older than this step. Repair the file, or go back: {0}', wayBack]);

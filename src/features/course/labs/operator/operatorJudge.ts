@@ -25,6 +25,7 @@ export class OperatorJudge {
     const stuck = await advisor.findDamagedFiles(folder, step);
     const remarks = stuck?.files?.map(({ what }) => what) ?? mistypedEdits(attempt);
     const news = remarks.find((each) => !this.known.includes(english(each)));
+    const isRepaired = remarks.length < this.known.length;
     this.known = remarks.map(english);
     // A learner who looks at the files or repairs them gets no repeated remark.
     const goesOn = !isLabCommand && line.runs.length > 0;
@@ -36,6 +37,6 @@ export class OperatorJudge {
     const start = asked.find(({ shape }) => shape.tool === 'kafka-server-start');
     // In a task, the learner must find a failed start in the log.
     if (!start) return undefined;
-    return goesOn ? { kind: 'wrong', what: failure, next: [start] } : { kind: 'nothing' };
+    return goesOn || isRepaired ? { kind: 'wrong', what: failure, next: [start] } : { kind: 'nothing' };
   }
 }

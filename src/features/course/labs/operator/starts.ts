@@ -1,8 +1,12 @@
 import type { Message } from '../../../../base/text/phrase';
+import { configuredId } from '../../../../sim/cluster/configs/checkNodeFile';
 import { hasProcess, isBroker } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { StepRun } from '../../../../storage/files/stepRuns';
 import { brokerLogPath } from '../../../operations/servers/brokerLogs';
+import type { LabFolder } from '../attempt/labFolder';
+import type { CommandState } from '../verdict/matchRuns';
+import { settingsIn } from './fileDamage';
 
 /** Names the file and the log of the latest failed start, while a broker is down and no node has stopped or started. */
 export function failedStartNote(view: StoredCluster): Message | undefined {
@@ -12,6 +16,25 @@ export function failedStartNote(view: StoredCluster): Message | undefined {
   const later = [...view.past.records({ type: 'NodeProcessRecord', firstOffset: failure.nextOffset })];
   if (later.length > 0) return undefined;
   return ['The start with {0} has failed. The end of {1} says why.', machine.file, brokerLogPath(machine.brokerId)];
+}
+
+/**
+ * The state of a step's start command, if its exit code does not tell: with -daemon, the script also succeeds if the
+ * start fails. And a broker that the learner has stopped again needs another start.
+ * @param later the step's commands after it
+ */
+export function stateOfStart(
+  view: StoredCluster,
+  folder: LabFolder,
+  command: string,
+  later: readonly string[],
+): CommandState | undefined {
+  if (failedStartNote(view)) return 'mistyped';
+  const files = folder.preparedFiles;
+  const name = command.split(' ').find((word) => files.has(word)) ?? '';
+  const node = view.node(configuredId(settingsIn(files.get(name))));
+  const mustRun = !later.some((each) => each.includes('kafka-server-stop'));
+  return node && !hasProcess(node) && mustRun ? 'open' : undefined;
 }
 
 /** The stop script itself takes a part of this time. */

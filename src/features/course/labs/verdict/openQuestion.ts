@@ -14,7 +14,7 @@ export function isQuestionHeldBack(
   if (!unansweredQuestion || endOfCommands(parts.slice(0, parts.indexOf(unansweredQuestion))) === undefined)
     return false;
   if (!commands) return true;
-  if (commands.all.some(({ shape, state }) => shape.tool === 'kafka-server-start' && state === 'failed')) return true;
+  if (commands.all.some(({ shape, state }) => shape.tool === 'kafka-server-start' && state === 'mistyped')) return true;
   const hasRunLast = commands.all.findLast(({ isAsked }) => isAsked)?.state === 'worked';
   return !hasRunLast && commands.ahead[0]?.isAsked === true;
 }

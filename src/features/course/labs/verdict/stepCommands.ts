@@ -17,7 +17,7 @@ import {
   type Question,
   type Step,
 } from '../format/lab';
-import { failedStartNote } from '../operator/starts';
+import { stateOfStart } from '../operator/starts';
 import { solutionOf, writesFileFor } from '../running/solutions';
 import { type CallShape, callOf, shapeOf, shapeOfCommand } from './callShape';
 import { type CommandState, type Match, matchRuns } from './matchRuns';
@@ -82,11 +82,12 @@ export class StepCommands {
       ({ run, hasWorked }) => hasWorked && run.problem !== undefined,
     );
     const { states, matches } = matchWith(needsTrial ? await advisor.problemsOfSolution(folder, step) : []);
-    // With -daemon, the script also succeeds if the start fails.
-    const hasFailedStart = attempt.read(failedStartNote) !== undefined;
     const all = commands.map((command, at): StepCommand => {
-      const isFailed = hasFailedStart && command.isAsked && command.shape.tool === 'kafka-server-start';
-      return { ...command, state: isFailed ? 'failed' : states[at]! };
+      const isStart =
+        attempt.lab.frontMatter.operator && command.isAsked && command.shape.tool === 'kafka-server-start';
+      const later = commands.slice(at + 1).map(({ text }) => text);
+      const state = isStart ? attempt.read((view) => stateOfStart(view, folder, command.text, later)) : undefined;
+      return { ...command, state: state ?? states[at]! };
     });
     return new StepCommands(attempt, all, runs, matches);
   }

@@ -56,9 +56,9 @@ describe('a learner who follows only the screen reaches the end of lab 45', () =
     shell.answer = '1';
     await shell.typeAll('kafka-lab lab start 45', `kafka-lab lab goto ${step}`);
     const restore = shell.checkpoint();
-    const files = [...brokerFiles, 'plan.json'];
-    // A blemish stays until the end, so one walk tries it in all files.
-    for (const group of way in damages ? files.map((file) => [file]) : [files]) {
+    // A blemish stays until the end, so one walk tries it in the files of all brokers.
+    const groups = way in damages ? brokerFiles.map((file) => [file]) : [brokerFiles];
+    for (const group of [...groups, ['plan.json']]) {
       restore();
       const learner = new ScreenFollower(shell);
       await learner.type('goal');
@@ -66,6 +66,7 @@ describe('a learner who follows only the screen reaches the end of lab 45', () =
       const matters = way in damages && (group[0] !== 'plan.json' || step <= 2);
       if (matters) expect(screen, group[0]).toMatch(new RegExp(`✗.*${group[0]}`));
       await finish(shell, learner);
+      if (group === brokerFiles) expect(learner.transcript).not.toContain('>>> reset');
     }
   });
 
@@ -81,6 +82,7 @@ describe('a learner who follows only the screen reaches the end of lab 45', () =
     await learner.type('next');
     await learner.finish();
     expect(learner.transcript).toContain('Broker 1 has not read the new setting');
+    expect(learner.transcript).not.toMatch(/>>> solution.*Step 4 is done/s);
   });
 });
 
