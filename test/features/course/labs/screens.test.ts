@@ -22,6 +22,7 @@ function learnerAt(lab, step, language = 'en', scenario = scenariosOf(lab)[0]) {
     step,
     folder: { cluster: '/nowhere/.kafka-lab/labs/lab/cluster.db' },
     progress: { ...scenario, language, steps: {}, review: [] },
+    keptFiles: [],
     stepProgress: { answers },
     get unansweredQuestion() {
       return questionsOf(step)[answers.length];
