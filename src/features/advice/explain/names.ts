@@ -20,6 +20,7 @@ import { coordinatorSymptom } from './diagnosis/symptoms';
 import { configNames } from './glossary/configFacts';
 import { findName, findTerms, readTable, similarTerms, termMatcher } from './glossary/entries';
 import { ExampleCluster } from './glossary/exampleCluster';
+import { protectionFor } from './glossary/prevention';
 import { clientSettings } from './glossary/readers';
 import { KoreanSearch } from './glossary/search';
 import { settingPages } from './glossary/settings';
@@ -134,10 +135,13 @@ async function explainName(context: CliContext, name: string, options: NameOptio
       const clientConfigs = clientSettings(readTable(context.packageFolder, 'settings'), cluster.profile.toolVersion);
       return new Set([...configNames(cluster.profile.id), ...clientConfigs.keys()]);
     };
-    const needsSearch = isKorean(name) && findTerms(glossary, name).length === 0;
+    const isTerm = findTerms(glossary, name).length > 0;
+    const isQuestion = !isTerm && (isKorean(name) || name.includes(' '));
+    const protection = isQuestion ? protectionFor(context.packageFolder, name) : undefined;
+    const needsSearch = isKorean(name) && !isTerm && !protection;
     const korean = needsSearch ? new KoreanSearch(context.packageFolder, glossary, settingNames()) : undefined;
     const nearest = korean?.search(name);
-    const subject = nearest?.names[0] ?? name;
+    const subject = protection ?? nearest?.names[0] ?? name;
     const found = findTerms(glossary, subject);
     const pages = settingPages(context.packageFolder, cluster, subject, language);
     if (found.length === 0 && pages.length === 0) {

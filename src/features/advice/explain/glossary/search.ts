@@ -11,6 +11,17 @@ interface Synonyms {
   readonly vague: readonly string[];
   /** The Korean words for each English one. */
   readonly words: Readonly<Record<string, readonly string[]>>;
+  /** What people say for a setting, besides the words of its name. */
+  readonly settings: Readonly<Record<string, readonly string[]>>;
+  readonly prevention: {
+    readonly words: readonly string[];
+    /** The words for a harm, by the term that protects against it. */
+    readonly protections: Readonly<Record<string, readonly string[]>>;
+  };
+}
+
+export function readSynonyms(packageFolder: string): Synonyms {
+  return parse(fileSystem().readText(join(packageFolder, 'fixtures', 'explain', 'synonyms.yaml')));
 }
 
 /** The name of a term or a setting, and the words of one of its spellings. */
@@ -44,7 +55,7 @@ export class KoreanSearch {
   private readonly spellings: readonly Spelling[];
 
   constructor(packageFolder: string, terms: readonly Term[], settings: Iterable<string>) {
-    this.synonyms = parse(fileSystem().readText(join(packageFolder, 'fixtures', 'explain', 'synonyms.yaml')));
+    this.synonyms = readSynonyms(packageFolder);
     this.generalWords = new Set(this.synonyms.general.map(keyOf));
     const entries = Object.entries(this.synonyms.words);
     for (const [english, words] of entries) {
@@ -58,7 +69,9 @@ export class KoreanSearch {
     this.spellings = [
       ...terms.flatMap(({ word, ko }) => spellingsOf(word, ko ? [ko.title, ...(ko.also ?? [])] : [])),
       ...terms.flatMap(({ word, also = [] }) => spellingsOf(word, [word, ...also])),
-      ...[...settings].flatMap((name) => spellingsOf(name, [name, name.replace(optionalPart, '')])),
+      ...[...settings].flatMap((name) =>
+        spellingsOf(name, [name, name.replace(optionalPart, ''), ...(this.synonyms.settings[name] ?? [])]),
+      ),
     ];
   }
 

@@ -78,3 +78,20 @@ test('a natural query finds a fitting term first', () => {
   });
   expect(missed).toEqual([]);
 });
+
+test.each([
+  ['메시지 유실 안 나게 하려면', 'durability'],
+  ['데이터 유실 막는 법', 'durability'],
+  ['레코드를 잃지 않으려면', 'durability'],
+  ['How do I not lose messages?', 'durability'],
+  ['prevent data loss', 'durability'],
+  ['중복 방지', 'idempotence'],
+  ['how to avoid duplicates', 'idempotence'],
+  ['중단 없이 재시작', 'rolling restart'],
+  ['avoid downtime', 'high availability'],
+  ['데이터 유실', 'unclean'],
+])('a question about preventing a harm gets the protection: %s', async (query, term) => {
+  const { succeed } = terminalFolder();
+  const explain = async (words) => (await succeed(`kafka-lab explain "${words}"`)).out;
+  expect(await explain(query)).toBe(await explain(term));
+});
