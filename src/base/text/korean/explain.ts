@@ -222,6 +222,8 @@ export const explainSentences = {
   '{0}, only for topics that are created automatically': '{0}. 자동 생성되는 토픽에만 적용됩니다',
   'dynamic value of controller {0}': '{0}번 컨트롤러의 동적 설정',
   'server.properties of controller {0}': '{0}번 컨트롤러의 server.properties',
+  'not used now, but it decides as soon as node {0} becomes the active controller':
+    '지금은 쓰이지 않지만, 노드 {0}{이/가} 액티브 컨트롤러가 되는 즉시 이 값이 적용됨',
   'the controller does not read it': '컨트롤러는 이 값을 읽지 않음',
   '{0} on the controller': '컨트롤러에서 {0}',
   'Add replicas with a reassignment, up to {0} in a partition.':
@@ -237,7 +239,8 @@ export const explainSentences = {
   '{0} recovering only later ({1})': '한참 뒤에야 복구되는 {0}({1})',
   '{0} recovered': '복구된 {0}',
   'Afterwards: {0}.': '그 뒤의 상태: {0}.',
-  'Afterwards: {0} partitions recovered, and none with a problem.': '그 뒤의 상태: 파티션 {0}개가 복구되고, 문제가 있는 파티션은 없습니다.',
+  'Afterwards: {0} partitions recovered, and none with a problem.':
+    '그 뒤의 상태: 파티션 {0}개가 복구되고, 문제가 있는 파티션은 없습니다.',
   'Worse than before: {0}.': '전보다 나빠지는 곳: {0}.',
   'Less protected than before: {0} ({1}).': '전보다 보호가 약해지는 곳: {0}({1}).',
   'In all, this affects {0}.': '전체 영향: {0}.',

@@ -5,7 +5,7 @@ import { validateBrokerConfigs } from '../../../../sim/cluster/configs/validateB
 import { isElrEnabled } from '../../../../sim/cluster/kraft/features';
 import { appliedConfigState, catalogOf } from '../../../../sim/cluster/nodeConfigs';
 import type { ClusterNode } from '../../../../sim/model/cluster';
-import { isBroker } from '../../../../sim/model/liveness';
+import { isBroker, isController } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { suggestedServer } from '../../../common/command/hints/suggestedServer';
 import { nameList } from '../../../views/status/effects';
@@ -28,6 +28,8 @@ export interface SettingLevel {
   readonly owners: string[];
   /** Those of them that use it. A broker's value applies only to topics without one of their own. */
   readonly winsFor: string[];
+  /** If only the active controller's value counts: the other owners that would use it as the active controller. */
+  winsAfterFailover?: readonly string[];
   /** The command that removes the first owner's value. Missing if the cluster accepts none. */
   readonly removal?: Words | undefined;
 }
@@ -47,23 +49,28 @@ export function settingLevels(
   const topicName = ofTopics ? name : standsInFor[0];
   const brokerName = ofTopics ? ofTopics.fallsBackTo : name;
   const found = new Map<string, SettingLevel>();
-  const add = (value: Value, owner: string, wins: boolean): void => {
+  const add = (value: Value, owner: string, wins: boolean | 'after-failover'): void => {
     const key = JSON.stringify(value);
     if (!found.has(key)) found.set(key, { ...value, owners: [], winsFor: [], removal: removalOf(view, value, owner) });
-    found.get(key)!.owners.push(owner);
-    if (wins) found.get(key)!.winsFor.push(owner);
+    const level = found.get(key)!;
+    level.owners.push(owner);
+    if (wins === true) level.winsFor.push(owner);
+    else if (wins) level.winsAfterFailover = [...(level.winsAfterFailover ?? []), owner];
   };
   for (const topic of topicName === undefined ? [] : view.topics()) {
     const value = view.configs('topic', topic.name).get(topicName!);
     if (value !== undefined) add({ level: 'topic', name: topicName!, value }, topic.name, true);
   }
-  for (const node of view.nodes().filter((each) => isBroker(each) || each.id === controller?.id)) {
+  const mayControl = (node: ClusterNode): boolean =>
+    controller !== undefined &&
+    (view.controller.quorum.brokersUseKraft || !isBroker(controller) ? isController(node) : isBroker(node));
+  for (const node of view.nodes().filter((each) => isBroker(each) || mayControl(each))) {
     const topicDefault: Value = { level: 'default', name, value: ofTopics?.defaultValue ?? '' };
     const values = brokerName === undefined ? [topicDefault] : valuesOn(view, node, brokerName);
-    const isRead = !controller || node.id === controller.id;
+    const isRead = !controller || node.id === controller.id || (mayControl(node) && 'after-failover');
     for (const [index, value] of values.entries()) {
       const isOfController = !isBroker(node) && (value.level === 'broker' || value.level === 'server.properties');
-      add({ ...value, ...(isOfController && { isOfController }) }, String(node.id), isRead && index === 0);
+      add({ ...value, ...(isOfController && { isOfController }) }, String(node.id), index === 0 && isRead);
     }
   }
   return [...found.values()].sort((one, other) => levels.indexOf(one.level) - levels.indexOf(other.level));
@@ -164,7 +171,13 @@ function levelText({ level, owners, isOfController }: SettingLevel): Phrase {
   }
 }
 
-function resultText({ level, owners, winsFor }: SettingLevel, hasTopicValues: boolean, controllerId?: number): Phrase {
+function resultText(found: SettingLevel, hasTopicValues: boolean, controllerId?: number): Phrase {
+  const { level, owners, winsFor, winsAfterFailover } = found;
+  if (winsAfterFailover && winsFor.length === 0)
+    return [
+      'not used now, but it decides as soon as node {0} becomes the active controller',
+      nameList(winsAfterFailover),
+    ];
   const isControllers = controllerId !== undefined && level !== 'topic';
   if (isControllers && !owners.includes(String(controllerId))) return ['the controller does not read it'];
   if (winsFor.length === 0) return ['overridden'];

@@ -49,3 +49,12 @@ test('a level that the broker ignores does not win', async () => {
   const lab = await clusterAfter('--profile 2.8-zk', set('--broker-defaults', `${name}=5`));
   expect(await levelsOf(lab, name)).toMatchObject([{ level: 'default', winsFor: ['1', '2', '3'] }]);
 });
+
+test('the value of a standby voter is said to decide after a failover', async () => {
+  const name = 'unclean.leader.election.enable';
+  const restart = ['kafka-lab broker stop 1', `kafka-lab broker start 1 --broker-config ${name}=true`];
+  const lab = await clusterAfter('--combined', ...restart);
+  expect((await lab.ok(`kafka-lab explain ${name}`)).replaceAll(/\s+/g, ' ')).toContain(
+    'broker 1: true (not used now, but it decides as soon as node 1 becomes the active controller)',
+  );
+});
