@@ -151,6 +151,8 @@ export const oldEffects = {
   staticQuorumNeedsNoVoterList: '1.11.0',
   /** A drill counts an election as preferred if words that the tool ignores say so. */
   strayWordsMakeElectionPreferred: '1.11.0',
+  /** A KRaft broker answers clients from the start of its process on, before it has registered. */
+  startingBrokerAnswers: '1.12.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

@@ -6,7 +6,7 @@ import type { Address, RequestHeader } from '../../base/protocol/network';
 import { Addresses, type ClientLocation, type ClientPlace, containerNameOf } from '../model/addresses';
 import type { CommandCause } from '../model/causes';
 import { containerNamed } from '../model/containers';
-import { isOpenToClients } from '../model/linkedNodes';
+import { isOpenToClients, isStillStarting } from '../model/linkedNodes';
 import { hasProcess } from '../model/liveness';
 import type { Route } from '../model/network';
 import type { UnreadReason } from '../model/records';
@@ -184,6 +184,7 @@ function connectionTo(
   // A string is the reason why no listener was reached. Only the listeners of brokers have a name.
   if (typeof destination !== 'object' || !isListening(view, destination.node.id)) return undefined;
   const listener = destination.name === undefined ? 'controller' : 'broker';
+  if (listener === 'broker' && isStillStarting(view, destination.node)) return undefined;
   return {
     nodeId: destination.node.id,
     listener,

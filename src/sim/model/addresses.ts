@@ -5,6 +5,7 @@ import { ComposeNetwork } from './composeNetwork';
 import { projectContainers } from './containerNetwork';
 import type { Container } from './containers';
 import { givenHostNames } from './hostNames';
+import { isStillStarting } from './linkedNodes';
 import { ListenerNetwork } from './listenerNetwork';
 import { type Listener, type Listeners, listenersIn } from './listeners';
 import { isBroker } from './liveness';
@@ -33,6 +34,7 @@ const listenersCache = new WeakMap<ClusterNode['properties'], Listeners>();
 export class Addresses {
   readonly network: Network;
   private readonly nodes: readonly ClusterNode[];
+  private readonly isTrial: boolean;
   /** Ids of the brokers that have their own dynamic settings. The id '' (defaults for all brokers) is left out. */
   private readonly reconfiguredIds: readonly string[];
 
@@ -40,6 +42,7 @@ export class Addresses {
     private readonly view: ClusterView,
     trial?: Trial,
   ) {
+    this.isTrial = trial !== undefined;
     this.nodes = trial?.nodes ?? view.nodes();
     this.reconfiguredIds = trial ? [] : view.configuredResources('broker').filter((id) => id !== '');
     const containers = trial?.containers ?? projectContainers(view);
@@ -102,7 +105,7 @@ export class Addresses {
   /** Whether a client can use a bootstrap address: a running broker answers, and sends addresses that work. */
   isUsable(from: ClientLocation, address: Address): boolean {
     const { end } = this.route(from, address);
-    if (typeof end !== 'object' || end.name === undefined || end.node.process !== 'running') return false;
+    if (typeof end !== 'object' || end.name === undefined || !this.answers(end.node)) return false;
     const { name } = end;
     const running = this.nodes.filter((node) => isBroker(node) && node.process === 'running');
     return this.areAllDefaultLocalhost || running.every((broker) => this.reaches(from, broker, name));
@@ -110,10 +113,15 @@ export class Addresses {
 
   /** The advertised addresses that a client can use, one for each running broker. */
   usableAddresses(from: ClientLocation): readonly Address[] {
-    const running = this.nodes.filter((node) => isBroker(node) && node.process === 'running');
+    const running = this.nodes.filter((node) => isBroker(node) && this.answers(node));
     // A listener works for all brokers or for none.
     const listener = running[0] && this.listenersOf(running[0]).advertised.find((each) => this.isUsable(from, each));
     return listener ? running.flatMap((broker) => this.advertisedListener(broker, listener.name) ?? []) : [];
+  }
+
+  /** A trial of a compose file asks about addresses, and its nodes have not joined. */
+  private answers(node: ClusterNode): boolean {
+    return node.process === 'running' && (this.isTrial || !isStillStarting(this.view, node));
   }
 
   /** @param assumesAllRun true lets the names of stopped containers resolve, to test whether an address is right */

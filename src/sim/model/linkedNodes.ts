@@ -1,7 +1,8 @@
-import type { Partition, Topic } from './cluster';
+import { hasOldEffect } from '../../base/oldEffects';
+import type { ClusterNode, Partition, Topic } from './cluster';
 import type { PartitionTexts } from './clusterState';
 import { cutSinceMs } from './links';
-import { isController } from './liveness';
+import { hasProcess, isBroker, isController } from './liveness';
 import type { ClusterView } from './turn';
 
 /** Whether a node can open connections to another one. */
@@ -42,6 +43,12 @@ export function roundTripMs(view: Pick<ClusterView, 'delays'>, from: number | 'c
     if (other === 'all' || other === peer) sumMs += 2 * delayMs;
   }
   return sumMs;
+}
+
+/** A KRaft broker opens its ports only after it has been unfenced for the first time (BrokerServer.startup). */
+export function isStillStarting(view: ClusterView, node: ClusterNode): boolean {
+  const isWaiting = !node.incarnationRegistered && isBroker(node) && view.controller.quorum.brokersUseKraft;
+  return isWaiting && hasProcess(node) && !hasOldEffect(view, 'startingBrokerAnswers');
 }
 
 export function isOpenToClients(view: ClusterView, nodeId: number): boolean {

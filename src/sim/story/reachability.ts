@@ -3,7 +3,7 @@ import { Addresses, type ClientPlace, clientPlaces } from '../model/addresses';
 import type { Origin } from '../model/clientLocations';
 import type { ClusterNode } from '../model/cluster';
 import { isInNetwork, projectOf } from '../model/containers';
-import { isLinked, isOpenToClients } from '../model/linkedNodes';
+import { isLinked, isOpenToClients, isStillStarting } from '../model/linkedNodes';
 import { addressText, externalListener } from '../model/listeners';
 import { isBroker } from '../model/liveness';
 import type { ClusterView } from '../model/turn';
@@ -30,10 +30,11 @@ export class Reachability {
     this.peers = this.brokers.filter(({ id }) => isInNetwork(view, id));
   }
 
-  /** Returns the first reason found: the process does not run, the link is cut, or the address is wrong. */
+  /** The first reason found: the process does not run or is starting, the link is cut, or the address is wrong. */
   whyUnreachable(origin: Origin, broker: ClusterNode): Phrase | undefined {
     if (broker.process !== 'running')
       return [broker.process === 'paused' ? 'its process is frozen' : 'its process is not running'];
+    if (isStillStarting(this.view, broker)) return ['it has not finished its start, so its port is still closed'];
     const isOpen =
       typeof origin === 'object' ? isLinked(this.view, origin.id, broker.id) : isOpenToClients(this.view, broker.id);
     return isOpen ? this.wrongAddress(origin, broker) : ['the link is cut'];

@@ -4,7 +4,7 @@ import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { requiredIsrSize } from '../../../sim/log/replication';
 import { catchingUpUntilMs } from '../../../sim/model/catchUp';
 import type { ClusterNode } from '../../../sim/model/cluster';
-import { roundTripMs } from '../../../sim/model/linkedNodes';
+import { isStillStarting, roundTripMs } from '../../../sim/model/linkedNodes';
 import { isBroker, isConsideredAlive, servingBrokerIds } from '../../../sim/model/liveness';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../sim/model/turn';
@@ -92,7 +92,7 @@ export function brokerRisks(view: StoredCluster, isAffected: (id: number) => boo
       text: ['{0} cannot reach broker {1}: {2}', from, id, problem],
     });
     const place = clientPlace();
-    const clientProblem = reachability.whyUnreachable(place, broker);
+    const clientProblem = !isStillStarting(view, broker) && reachability.whyUnreachable(place, broker);
     if (clientProblem) return unreachable(clientPhrases[place], clientProblem);
     if (!serving.has(id)) return sessionObstacle(view, broker) ?? missedDecisions(id);
     const fault = slowFollower(view, id) ?? fullDisk(view, broker);

@@ -1,7 +1,7 @@
 import type { Phrase } from '../../../../../base/text/phrase';
 import { voters } from '../../../../../sim/cluster/kraft/quorum';
 import type { Partition } from '../../../../../sim/model/cluster';
-import { roundTripMs } from '../../../../../sim/model/linkedNodes';
+import { isStillStarting, roundTripMs } from '../../../../../sim/model/linkedNodes';
 import { isCutBy, type LinkEnd } from '../../../../../sim/model/links';
 import { isBroker, servingBrokerIds } from '../../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
@@ -68,7 +68,9 @@ export function slowLinks(view: StoredCluster, from: number | 'clients', to: num
 
 /** Why a node does not answer a client that has its right address. */
 export function ofConnection(view: StoredCluster, id: number): Blockers {
-  return firstOf(ofProcess(view, id), cutsBetween(view, 'clients', view.node(id)));
+  const node = view.node(id);
+  const start = node && isStillStarting(view, node) ? named(view, nodeObstacle(view, id)) : [];
+  return firstOf(ofProcess(view, id), start, cutsBetween(view, 'clients', node));
 }
 
 /** Why a client that follows the metadata does not reach a broker. */
