@@ -460,6 +460,39 @@ describe('the folders of src', () => {
     expect(offenders(({ folder, path }) => folder === 'cli' && path !== 'cli/cli.ts', printing)).toEqual([]);
   });
 
+  test('a command line is read by readCall, and not by a pattern', () => {
+    const typed = String.raw`\b(?:words|argv)`;
+    const matchesOption = new RegExp(
+      [
+        String.raw`--.*\.(?:exec|test)\([\w.]*${typed}\.join\(`,
+        String.raw`${typed}\.(?:includes|indexOf)\('--?(?!help|all'|dir')\w`,
+        String.raw`${typed}\.some\(\(\w+\) => \w+\.startsWith\('--\w`,
+        String.raw`\btext\.includes\('--\w`,
+      ].join('|'),
+    );
+    for (const old of [
+      "/(--bootstrap-server|--broker-list)[ =](\\S+)/.exec(words.join(' '))",
+      "words[words.indexOf('--topic') + 1]",
+      "cause.words.some((word) => word.startsWith('--replica-assignment'))",
+      "text.includes('--alter')",
+    ])
+      expect(old).toMatch(matchesOption);
+    const mayMatch = [
+      // These repeat how an old release has read a command.
+      'features/common/command/oldReleases/olderEffects.ts',
+      'features/course/drills/playing/moves.ts',
+      // These read only commands that kafka-lab has written itself.
+      'features/course/tour/tour.ts',
+      // It only guesses whether a command needs a process of its own, before any parser is loaded.
+      'features/waysIn/shell/toolCall.ts',
+      // The script takes this word only as it stands.
+      'features/operations/servers/startKafka.ts',
+    ];
+    const isChecked = ({ path }: SourceFile) => isIn(path, ['features']) && !mayMatch.includes(path);
+    const found = files.filter((file) => isChecked(file) && matchesOption.test(file.text));
+    expect(found.map(({ path }) => path)).toEqual([]);
+  });
+
   test('only cli uses commander', () => {
     const users = files.filter(({ folder, text }) => folder !== 'cli' && text.includes("from 'commander'"));
     expect(users.map(({ path }) => path)).toEqual([]);

@@ -62,8 +62,8 @@ export const callOption = (name: string, value?: string): CallOption => ({
 });
 
 /** The last value of an option. Empty for a flag, and undefined if the call lacks the option. */
-export function optionValue({ options }: Pick<ParsedWords, 'options'>, name: string): string | undefined {
-  return options.findLast((option) => option.name === name)?.value;
+export function optionValue(call: Pick<ParsedWords, 'options'> | undefined, name: string): string | undefined {
+  return call?.options.findLast((option) => option.name === name)?.value;
 }
 
 const helpOptions: readonly string[] = ['help', 'version'];

@@ -93,10 +93,10 @@ function noteSearches(streams: Streams, openContext: OpenContext): NoteSearches 
   const hint = async (run: ToolRun) => {
     // In a round, a cause may be the answer.
     if (currentActivity().isFromMemory || (await isClusterHidden(streams))) return undefined;
-    const [name, ...argv] = run.words;
+    const [name] = run.words;
     const context = await openContext(streams);
     const view = name === 'kafka-topics' ? currentView() : undefined;
-    const advice = view && (await import('../features/operations/servers/keptDisks')).keptDisksAdvice(view, argv);
+    const advice = view && (await import('../features/operations/servers/keptDisks')).keptDisksAdvice(view, run.words);
     if (advice) return localized(context, advice);
     return (await import('../features/advice/explain/hints/hints')).hintForTool(context, run);
   };

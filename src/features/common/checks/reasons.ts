@@ -1,5 +1,6 @@
 import { partitionText } from '../../../base/protocol/topicPartition';
 import { offering, type Phrase } from '../../../base/text/phrase';
+import { optionValue } from '../../../base/typedCall';
 import { nextExpiryMs } from '../../../sim/cluster/nodes';
 import { isByCommand, isLagCause } from '../../../sim/model/causes';
 import { type ClusterNode, noLeader, type Partition } from '../../../sim/model/cluster';
@@ -11,6 +12,7 @@ import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { causePhrase, commandOrReason } from '../../../sim/story/causeText';
 import { isrRemovals } from '../../../sim/story/partitionStory';
 import { zooKeeperFailureOf } from '../../../sim/story/zooKeeperFailure';
+import { readCall } from '../command/arguments/readCall';
 import { nodeProblem } from '../obstacles/nodeObstacles';
 import type { Obstacle, ObstacleTable } from '../obstacles/obstacle';
 import { fetchObstacle } from '../obstacles/replicaObstacles';
@@ -143,7 +145,8 @@ export function whyLeading(view: StoredCluster, partition: Partition): readonly 
   const problem = undetectedFailure(view, partition.leader);
   if (problem !== undefined) return [problem];
   const cause = causeOfLastElection(view, partition);
-  if (cause?.kind === 'command' && cause.words.includes('--create') && partition.leader !== noLeader)
+  const isCreation = cause?.kind === 'command' && optionValue(readCall(cause.words), 'create') !== undefined;
+  if (isCreation && partition.leader !== noLeader)
     return [['broker {0} has been the leader since the topic was created', partition.leader]];
   return cause && partition.leader !== noLeader
     ? [['broker {0} became the leader {1}', partition.leader, afterCause(cause)]]

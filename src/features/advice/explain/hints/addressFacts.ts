@@ -1,12 +1,13 @@
 import type { Address } from '../../../../base/protocol/network';
 import { offering, type Phrase } from '../../../../base/text/phrase';
+import { optionValue, type TypedCall } from '../../../../base/typedCall';
 import { clusterChroot } from '../../../../sim/cluster/zookeeper/chroot';
 import { Addresses } from '../../../../sim/model/addresses';
 import { type ClientLocation, clientPlaces, inContainer } from '../../../../sim/model/clientLocations';
 import type { ClusterNode } from '../../../../sim/model/cluster';
 import { containersOf, projectOf } from '../../../../sim/model/containers';
 import type { FailedStart } from '../../../../sim/model/failedActions';
-import { isOpenToClients } from '../../../../sim/model/linkedNodes';
+import { isOpenToClients, isStillStarting } from '../../../../sim/model/linkedNodes';
 import { addressText, hostKind } from '../../../../sim/model/listeners';
 import { isBroker, isController } from '../../../../sim/model/liveness';
 import { zooKeeperPort } from '../../../../sim/model/ports';
@@ -14,6 +15,7 @@ import type { ClusterView } from '../../../../sim/model/turn';
 import { isZooKeeperStopped } from '../../../../sim/model/zooKeeperState';
 import { zooKeeperFailureOf, zooKeeperReturn } from '../../../../sim/story/zooKeeperFailure';
 import { clientLocation } from '../../../../storage/sessions/clientPlace';
+import { readCall } from '../../../common/command/arguments/readCall';
 import type { ToolRun } from '../../../common/command/toolRuns/toolWatcher';
 import { adviceForMistakes } from '../repairs/composeFile';
 
@@ -63,14 +65,31 @@ interface TypedServers {
   readonly otherAddresses: string | undefined;
 }
 
+const serverOptions: readonly string[] = ['bootstrap-server', 'bootstrap-controller', 'broker-list'];
+
+/** The value of a setting that the call passes as NAME=VALUE, with any option. */
+function settingIn({ options, operands, strayWords }: TypedCall, name: string): string | undefined {
+  const words = [...options.flatMap(({ value }) => value.split(' ')), ...operands, ...strayWords];
+  return words.find((word) => word.startsWith(`${name}=`))?.slice(name.length + 1) || undefined;
+}
+
+function typedZooKeeper(words: readonly string[]): string | undefined {
+  const call = readCall(words);
+  if (!call) return undefined;
+  const connect = optionValue(call, 'zookeeper') || settingIn(call, 'zookeeper.connect');
+  return call.tool === 'zookeeper-shell' ? call.operands[0] : connect;
+}
+
 export function typedServers({ words }: ToolRun, view: ClusterView): TypedServers | undefined {
-  const [, option, typed] =
-    /(--bootstrap-server|--bootstrap-controller|--broker-list|bootstrap\.servers)[ =](\S+)/.exec(words.join(' ')) ?? [];
-  if (option === undefined || typed === undefined) return undefined;
-  const wantsController = option === '--bootstrap-controller';
+  const call = readCall(words);
+  const option = call?.options.find(({ name, value }) => serverOptions.includes(name) && value !== '');
+  const typed = option?.value ?? (call && settingIn(call, 'bootstrap.servers'));
+  if (typed === undefined) return undefined;
+  const wantsController = option?.name === 'bootstrap-controller';
   const addresses = new Addresses(view);
   const working = wantsController ? controllerAddresses(view, addresses) : brokerAddresses(view);
-  const otherAddresses = working && `${option}${option.startsWith('-') ? ' ' : '='}${working}`;
+  const otherAddresses =
+    working && (option ? `${option.text.split(' ')[0]} ${working}` : `bootstrap.servers=${working}`);
   return {
     typed,
     wantsController,
@@ -104,7 +123,7 @@ export function bootstrapFacts(run: ToolRun, view: ClusterView, failedStarts: re
 
   const containerFacts = wantsController || otherAddresses ? undefined : noAddressFacts(view);
   if (containerFacts) return containerFacts;
-  if (reached.some((node) => isRunning(node) && isOpenToClients(view, node.id)))
+  if (reached.some((node) => isRunning(node) && isOpenToClients(view, node.id) && !isStillStarting(view, node)))
     return { otherListener: typed, otherAddresses };
 
   const nodes = view.nodes().filter(wantsController ? isController : isBroker);
@@ -143,7 +162,7 @@ export function zooKeeperFacts({ words }: ToolRun, view: ClusterView): Facts {
   const [returnCommand] = zooKeeperReturn(view);
   if (returnCommand) return { zooKeeperReturn: offering('recovery', returnCommand.join(' ')) };
   if (isZooKeeperStopped(view) && !projectOf(view)) return { zooKeeperScript: 'zookeeper-server-start' };
-  const typed = /(?:^zookeeper-shell|--zookeeper|zookeeper\.connect)[ =]([^\s-]\S*)/.exec(words.join(' '))?.[1];
+  const typed = typedZooKeeper(words);
   if (typed === undefined) return {};
   const addresses = new Addresses(view);
   const isServer = (address: Address) => addresses.reachesZooKeeper(clientLocation(), address);

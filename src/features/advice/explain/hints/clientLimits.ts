@@ -1,8 +1,10 @@
 import { parseSetting } from '../../../../base/profiles/settingValues';
 import type { AclBinding, AclOperation, AclResourceType } from '../../../../base/protocol/security';
+import { optionValue } from '../../../../base/typedCall';
 import { hasAuthorizer } from '../../../../sim/cluster/acls';
 import { firstLiveBroker } from '../../../../sim/cluster/nodeConfigs';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { readCall } from '../../../common/command/arguments/readCall';
 import type { ToolUse } from '../../../common/command/toolRuns/toolWatcher';
 
 // Whether an ACL or a quota could concern a client in Kafka. An unknown user, client id or resource matches each one.
@@ -47,8 +49,10 @@ function covers({ patternType, resourceName }: AclBinding, name = ''): boolean {
 }
 
 function neededPermissions(view: StoredCluster, { kind, properties }: Client, command: Command): Permission[] {
-  const topic = / --topic[ =]([\w.-]+)(?: |$)/.exec(command.words.join(' '))?.[1];
-  if (kind === 'admin') return [command.words[0] === 'kafka-topics' ? ['ALL', 'TOPIC', topic] : ['ALL', 'ANY']];
+  const call = readCall(command.words);
+  // A pattern or a list may name any topic.
+  const topic = /^[\w.-]+$/.exec(optionValue(call, 'topic') ?? '')?.[0];
+  if (kind === 'admin') return [call?.tool === 'kafka-topics' ? ['ALL', 'TOPIC', topic] : ['ALL', 'ANY']];
   const needed: Permission[] = [[kind === 'producer' ? 'WRITE' : 'READ', 'TOPIC', topic]];
   if (kind === 'consumer') needed.push(['READ', 'GROUP', properties.get('group.id')]);
   if (properties.has('transactional.id'))

@@ -1,3 +1,7 @@
+import { simpleCommandsOf } from '../../../../base/text/typedWords';
+import { optionValue, type TypedCall } from '../../../../base/typedCall';
+import { isOurProgram, readCall } from '../../../common/command/arguments/readCall';
+
 /** A command and the lines of its standard output. */
 interface CommandOutput {
   /** The command line. */
@@ -10,14 +14,17 @@ interface CommandOutput {
  * --replica-assignment, or Kafka created them automatically.
  */
 export function topicsPlacedAtRandom(commands: readonly CommandOutput[]): ReadonlySet<string> {
-  const topicsIn = (pattern: RegExp, matches: (text: string) => boolean) =>
-    commands.filter(({ text }) => matches(text)).flatMap(({ text }) => pattern.exec(text)?.[1] ?? []);
-  const hasAssignment = (text: string) => text.includes('--replica-assignment');
-  const created = topicsIn(/--topic (\S+)/, (text) => /--create\b/.test(text) && !hasAssignment(text));
-  const assignedTopics = new Set(topicsIn(/--topic (\S+)/, (text) => /--create\b/.test(text) && hasAssignment(text)));
-  const extendedTopics = topicsIn(
-    /--topic '?([\w.-]+)/,
-    (text) => text.includes('--alter') && text.includes('--partitions') && !hasAssignment(text),
+  const calls = commands
+    .flatMap(({ text }) => simpleCommandsOf(text))
+    .filter((words) => words.some(isOurProgram))
+    .map((words) => readCall(words.slice(words.findIndex(isOurProgram)))!);
+  const has = (call: TypedCall, option: string): boolean => optionValue(call, option) !== undefined;
+  const topicsOf = (isWanted: (call: TypedCall) => boolean): readonly string[] =>
+    calls.filter(isWanted).flatMap((call) => optionValue(call, 'topic') ?? []);
+  const created = topicsOf((call) => has(call, 'create') && !has(call, 'replica-assignment'));
+  const assignedTopics = new Set(topicsOf((call) => has(call, 'create') && has(call, 'replica-assignment')));
+  const extendedTopics = topicsOf(
+    (call) => has(call, 'alter') && has(call, 'partitions') && !has(call, 'replica-assignment'),
   );
   // A topic that appears in the output, but was not created with an assignment, may have been created automatically.
   const describedTopics = commands.flatMap(({ out }) =>

@@ -38,7 +38,7 @@ async function authorizer(...configs: readonly string[]) {
   /** Each row has the ACLs, the client, the answer, and the command line. */
   return (...rows) =>
     console.withSession(({ view }) => {
-      for (const [acls, client, expected, line = 'tool --topic pay.eu'] of rows) {
+      for (const [acls, client, expected, line = 'kafka-console-consumer --topic pay.eu'] of rows) {
         const withAcls = Object.create(view, { acls: { value: () => acls.map(acl) } });
         const command = { words: line.split(' '), firstOffset: view.past.nextOffset() };
         expect(mayBeDenied(withAcls, client, command), `${acls} ${client.kind} ${line}`).toBe(expected);
@@ -53,8 +53,8 @@ test('a client is safe only if an ACL certainly allows each of its requests', as
   check(
     [[], producer, true],
     [[write], producer, false],
-    [[write], producer, false, 'tool --topic=pay.eu --other'],
-    [[write], producer, true, 'tool --topic pay.eu|other'],
+    [[write], producer, false, 'kafka-console-consumer --topic=pay.eu --other'],
+    [[write], producer, true, 'kafka-console-consumer --topic pay.eu|other'],
     [['ALLOW * ALL TOPIC *'], producer, false, 'tool'],
     [['ALLOW * ALL TOPIC pay*'], producer, false],
     [['ALLOW * ALL TOPIC eu*'], producer, true],
@@ -76,8 +76,8 @@ test('a client is safe only if an ACL certainly allows each of its requests', as
     [['ALLOW * READ TOPIC *', 'ALLOW * READ GROUP g'], consumer, false],
     [[write], transactional, true],
     [[write, 'ALLOW * WRITE TRANSACTIONAL_ID x'], transactional, false],
-    [['ALLOW * WRITE TOPIC *'], producer, true, 'tool --topic new'],
-    [['ALLOW * WRITE TOPIC *', 'ALLOW * CREATE TOPIC new'], producer, false, 'tool --topic new'],
+    [['ALLOW * WRITE TOPIC *'], producer, true, 'kafka-console-consumer --topic new'],
+    [['ALLOW * WRITE TOPIC *', 'ALLOW * CREATE TOPIC new'], producer, false, 'kafka-console-consumer --topic new'],
     [['ALLOW * WRITE TOPIC *'], producer, false, 'tool'],
     [['ALLOW * ALL TOPIC *'], plain('admin'), false, 'kafka-topics --topic pay.eu'],
     [[write], plain('admin'), true, 'kafka-topics --topic pay.eu'],

@@ -1,8 +1,10 @@
 import type { Setback } from '../../../../../base/protocol/clientNeeds';
 import type { Phrase } from '../../../../../base/text/phrase';
+import { optionValue } from '../../../../../base/typedCall';
 import { findPartition } from '../../../../../sim/model/findPartition';
 import { hasStaleMetadata } from '../../../../../sim/model/linkedNodes';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
+import { readCall } from '../../../../common/command/arguments/readCall';
 import type { ToolRun } from '../../../../common/command/toolRuns/toolWatcher';
 import { keyedWrites } from '../../diagnosis/symptoms';
 import { cutsToController, firstOf, ofBroker, ofController, slowLinks } from './blockers';
@@ -24,8 +26,8 @@ export function toolReason(view: StoredCluster, run: ToolRun): Phrase | undefine
 
 /** With --zookeeper, the tool places the replicas itself, so no request shows that brokers are missing. */
 function ownPlacementReason(view: StoredCluster, { clients, words }: ToolRun): Reason | undefined {
-  const replicas = /--replication-factor[ =](\d+)/.exec(words.join(' '))?.[1];
-  return replicas && clients.includes('zookeeper-client') ? placementReason(view, Number(replicas)) : undefined;
+  const replicas = Number(optionValue(readCall(words), 'replication-factor'));
+  return replicas > 0 && clients.includes('zookeeper-client') ? placementReason(view, replicas) : undefined;
 }
 
 type ClientRun = Pick<ToolRun, 'trace' | 'clients' | 'firstOffset' | 'hasEnded'>;
