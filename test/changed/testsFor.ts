@@ -41,7 +41,11 @@ export const testsWithoutFolder: Readonly<Record<string, readonly string[]>> = {
     'test/features/advice/explain/scenarios',
     'test/features/advice/rehearse/',
   ],
-  'src/features/common/harm/': ['test/features/course/labs/harm', 'test/features/common/checks/interruptions'],
+  'src/features/common/harm/': [
+    'test/features/common/harm',
+    'test/features/course/labs/harm',
+    'test/features/common/checks/interruptions',
+  ],
   'src/features/course/drillLinks': ['test/features/course/share/', 'test/features/course/share/open'],
   'src/features/course/tour/': ['test/process/tour', 'test/docs/readme'],
   'src/features/operations/faults/': ['test/sim/scenarios', 'test/sim/cluster/', 'test/features/operations/'],

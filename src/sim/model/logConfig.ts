@@ -68,6 +68,8 @@ const definitions = {
 
 export type LogConfigName = keyof typeof definitions;
 
+export const isLogConfig = (name: string): name is LogConfigName => Object.hasOwn(definitions, name);
+
 /** Where the settings of logs come from: the cluster's present state, or a reader of its history. */
 export interface ConfigSource extends Pick<ClusterView, 'profile' | 'configs'> {
   node(id: number): Pick<ClusterNode, 'properties'> | undefined;

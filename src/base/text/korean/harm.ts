@@ -26,4 +26,6 @@ export const harmSentences = {
   "{0}=true is left as the cluster's default.": '{0}=true가 클러스터 기본값으로 남아 있습니다.',
   'Each topic without its own value can lose acknowledged records in the next failure.':
     '값을 따로 지정하지 않은 토픽은 다음 장애 때 성공 응답을 받은 레코드를 잃을 수 있습니다.',
+  '{0} got more partitions, so a key can go to another partition than before':
+    '{0}의 파티션이 늘어서 같은 키가 전과 다른 파티션으로 갈 수 있음',
 } as const;

@@ -1,10 +1,15 @@
 import { configCatalog } from '../../../base/profiles/configs/configCatalog';
 import type { Phrase } from '../../../base/text/phrase';
-import { minInsyncReplicas } from '../../../sim/model/effectiveConfig';
 import { isBroker } from '../../../sim/model/liveness';
-import { LogConfig } from '../../../sim/model/logConfig';
 import type { ClusterView } from '../../../sim/model/turn';
-import { limitOf } from '../../common/harm/protections';
+import { protectionOn } from '../../common/harm/protections';
+import {
+  type Danger,
+  protectsRecords,
+  type RiskySettingName,
+  settingRisks,
+  weakens,
+} from '../../common/harm/settingRisks';
 import type { Call } from './call';
 import { settingsOf, type TypedSetting } from './settingPlaces';
 import { topicsOf } from './targets';
@@ -43,42 +48,36 @@ export function lastingEffectOfAction(call: Call): Phrase | undefined {
   return ofTool.find(([, actions]) => actions.some((action) => call.does(action)))?.[2];
 }
 
-/** A setting without a value is being deleted, so a default of any size applies. */
+const effectsOfDangers: Readonly<Partial<Record<Danger, Phrase>>> = {
+  'unclean-leader': uncleanLeader,
+  'fewer-copies': ['can let fewer replicas acknowledge a write'],
+  'removed-records': ['can remove records'],
+};
+
 export function lastingEffectOfSetting(
   call: Call,
   setting: TypedSetting,
   view: ClusterView | undefined,
 ): Phrase | undefined {
-  const name = nameAtTopic(call, setting);
-  const value = setting.value?.trim().toLowerCase();
-  const isBelow = (present: (cluster: ClusterView, topic: string, brokerId: number) => number) => {
-    if (!view) return true;
-    const brokers = view.nodes().filter(isBroker);
-    const limits = topicsOf(call, view).flatMap((topic) => brokers.map(({ id }) => present(view, topic, id)));
-    return limits.some((limit) => !(limitOf(Number(value)) >= limitOf(limit)));
-  };
-  switch (name) {
-    case 'unclean.leader.election.enable':
-      return value === 'false' ? undefined : uncleanLeader;
-    case 'min.insync.replicas':
-      if (!isBelow(minInsyncReplicas)) return undefined;
-      return ['can let fewer replicas acknowledge a write'];
-    case 'retention.ms':
-    case 'retention.bytes':
-    case 'delete.retention.ms':
-    case 'min.compaction.lag.ms':
-    case 'max.compaction.lag.ms':
-      if (value === '-1' || !isBelow((cluster, topic, id) => new LogConfig(cluster, topic, id).number(name)))
-        return undefined;
-      return ['can remove records'];
-    case 'cleanup.policy':
-    case 'local.retention.ms':
-    case 'local.retention.bytes':
-    case 'remote.log.delete.on.disable':
-      return ['can remove records'];
-    default:
-      return undefined;
-  }
+  const name = nameAtTopic(call, setting) ?? '';
+  if (!protectsRecords(name) || !mayWeaken(call, name, setting.value?.trim().toLowerCase(), view)) return undefined;
+  return effectsOfDangers[settingRisks[name].danger];
+}
+
+/** @param value undefined if the command deletes the setting, so that a default of any size applies */
+function mayWeaken(
+  call: Call,
+  name: RiskySettingName,
+  value: string | undefined,
+  view: ClusterView | undefined,
+): boolean {
+  const { safer, danger } = settingRisks[name];
+  if (safer !== 'higher') return safer === 'fewer' || value !== 'false';
+  if (danger === 'removed-records' && value === '-1') return false;
+  if (!view) return true;
+  const brokers = view.nodes().filter(isBroker);
+  const present = topicsOf(call, view).flatMap((topic) => brokers.map(({ id }) => protectionOn(view, topic, id, name)));
+  return present.some((old) => !value || Number.isNaN(Number(value)) || weakens(name, old, value));
 }
 
 export function nameAtTopic({ profile }: Call, { level, name }: TypedSetting): string | undefined {

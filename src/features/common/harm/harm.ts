@@ -1,7 +1,7 @@
 import type { Phrase } from '../../../base/text/phrase';
 import type { Cause } from '../../../sim/model/causes';
 import { commandOrReason } from '../../../sim/story/causeText';
-import { type Protection, weakens } from './protections';
+import { type RiskySettingName, weakens } from './settingRisks';
 
 /** Something bad that has happened to a topic. */
 export interface Harm {
@@ -10,6 +10,7 @@ export interface Harm {
     | 'records-lost'
     | 'records-deleted'
     | 'records-expired'
+    | 'more-partitions'
     | 'fewer-replicas'
     | 'weaker-setting'
     | 'no-leader'
@@ -22,17 +23,26 @@ export interface Harm {
   /** If a timer is the cause: the last command before it that changed a node, a fault or a setting. */
   readonly after?: Cause | undefined;
   /** The weaker setting, or the one under which records have expired. */
-  readonly setting?: { readonly name: Protection; readonly value: string };
+  readonly setting?: { readonly name: RiskySettingName; readonly value: string };
   /** The command of Kafka that takes a weaker setting back, if one does. */
   readonly repair?: string | undefined;
 }
 
-const finalKinds: readonly Harm['kind'][] = ['topic-deleted', 'records-lost', 'records-deleted', 'records-expired'];
+const finalKinds: readonly Harm['kind'][] = [
+  'topic-deleted',
+  'records-lost',
+  'records-deleted',
+  'records-expired',
+  'more-partitions',
+];
 
 /** Whether real Kafka has no way back. */
 export const isFinal = ({ kind }: Harm): boolean => finalKinds.includes(kind);
 
-/** Whether a right way that does `intended` may also do `harm`. It compares the kinds for one topic, never amounts. */
+/**
+ * Whether a learner may do `harm` in a step whose solution does `intended`. Only the topic and the kind count. For
+ * example, if the solution deletes one record of a topic, the learner may delete all of them.
+ */
 export function allows(intended: Harm, harm: Harm): boolean {
   if (intended.topic !== harm.topic) return false;
   if (intended.kind === 'topic-deleted') return true;

@@ -46,6 +46,7 @@ class HarmSearch {
   private readonly settings: WeakerSettings;
   private readonly deletedTopics: Harm[] = [];
   private readonly removals: Harm[] = [];
+  private readonly addedPartitions: Harm[] = [];
   private readonly smallerPartitions = new Map<string, Harm>();
   private readonly preparations: Pick<HistoryEntry, 'offset' | 'cause'>[] = [];
   private brokersOfTopics: ReadonlyMap<string, ReadonlySet<number>> | undefined;
@@ -86,6 +87,7 @@ class HarmSearch {
     const topic = 'topicId' in record ? this.topics.get(record.topicId) : undefined;
     if (!topic) return;
     if (record.type === 'ReplicaLogsRecord') this.noteRemoval(topic, record, cause);
+    if (record.type === 'PartitionRecord') this.noteNewPartition(topic, record, cause);
     if (record.type === 'PartitionChangeRecord') this.noteReplicas(topic, record, cause);
     if (deletesTopic(record)) {
       const { name } = topic;
@@ -99,6 +101,7 @@ class HarmSearch {
     const others = [
       ...remaining.flatMap((name) => this.firstLossIn(name) ?? []),
       ...this.removals,
+      ...this.addedPartitions,
       ...this.smallerPartitions.values(),
       ...this.settings.all,
     ].filter(({ topic }) => remaining.includes(topic));
@@ -129,6 +132,12 @@ class HarmSearch {
     const { setting } = weaker;
     const what = ['Kafka removed records of {0} because of {1}', topic, `${setting.name}=${setting.value}`] as const;
     this.removals.push({ kind: 'records-expired', topic, what, cause: weaker.cause, setting });
+  }
+
+  private noteNewPartition({ name: topic, replicas }: StartTopic, record: PartitionRecord, cause: Cause): void {
+    if (replicas.has(record.partitionId)) return;
+    const what = ['{0} got more partitions, so a key can go to another partition than before', topic] as const;
+    this.addedPartitions.push({ kind: 'more-partitions', topic, what, cause });
   }
 
   private noteReplicas(topic: StartTopic, record: PartitionChangeRecord, cause: Cause): void {

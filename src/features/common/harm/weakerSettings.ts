@@ -6,7 +6,8 @@ import type { ConfigRecord } from '../../../sim/model/records';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { suggestedServer } from '../command/hints/suggestedServer';
 import type { Harm } from './harm';
-import { type Protection, protectionOn, protections, weakens } from './protections';
+import { protectionOn, weakerSettingPhrase } from './protections';
+import { protectsRecords, type RiskySettingName, riskySettingNames, weakens } from './settingRisks';
 
 /** Follows the history, and knows which protections are weaker than at its start, on any broker of a topic. */
 export class WeakerSettings {
@@ -30,7 +31,7 @@ export class WeakerSettings {
     this.present.apply(record);
     const repair = record.type === 'ConfigRecord' ? () => this.commandToRestore(record) : () => undefined;
     for (const [topic, brokers] of topics)
-      for (const name of protections) this.compare(topic, name, brokers, cause, repair);
+      for (const name of riskySettingNames.filter(protectsRecords)) this.compare(topic, name, brokers, cause, repair);
   }
 
   get all(): readonly Harm[] {
@@ -43,7 +44,7 @@ export class WeakerSettings {
 
   private compare(
     topic: string,
-    name: Protection,
+    name: RiskySettingName,
     brokers: ReadonlySet<number>,
     cause: Cause,
     repair: () => string | undefined,
@@ -59,7 +60,7 @@ export class WeakerSettings {
       this.weaker.set(key, {
         kind: 'weaker-setting',
         topic,
-        what: ['{0} is less safe: its {1} is {2} instead of {3}', topic, name, weak.value, weak.old],
+        what: weakerSettingPhrase(topic, name, weak.old, weak.value),
         cause,
         setting: { name, value: weak.value },
         repair: repair(),

@@ -121,7 +121,7 @@ describe('these ways pass', () => {
 });
 
 describe('a topic that refuses writes', () => {
-  const front = 'harmless: true\nwritable: true';
+  const front = 'harmless: strict';
   const stopTwo = 'kafka-lab broker stop 2 3';
 
   test.each([
@@ -182,4 +182,14 @@ describe('a risky setting passes with a warning, unless the solution leaves it t
     expect(printed).toContain('Step 1 is done');
     expect(await verdictAfter(await inOwnLab({ solution: commands }), ...commands)).not.toContain(' is left');
   });
+});
+
+test.each([
+  [`kafka-topics ${server} --alter --topic orders --partitions 2`, 'orders got more partitions'],
+  [alter('--topic orders --add-config delete.retention.ms=5'), 'its delete.retention.ms is 5 instead of 86400000'],
+])('only a strict lab stays open after %s', async (command, text) => {
+  expect(await verdictAfter(await inOwnLab(), command)).toContain('Step 1 is done');
+  const front = 'harmless: strict';
+  expect(await verdictAfter(await inOwnLab({ front }), command)).toContain(text);
+  expect(await verdictAfter(await inOwnLab({ front, solution: [command] }), command)).toContain('Step 1 is done');
 });

@@ -8,6 +8,7 @@ import { LogConfig } from '../../../../sim/model/logConfig';
 import { allDirsOf } from '../../../../sim/model/logDirs';
 import type { ClusterView } from '../../../../sim/model/turn';
 import { Reachability } from '../../../../sim/story/reachability';
+import { newTopic } from '../../../common/harm/protections';
 import { type Reading, Readings, type SafeguardName, weakestOf } from './safeguards';
 
 /** A broken part on which the cluster still depends. */
@@ -48,8 +49,6 @@ const logLimits = [
 ] as const;
 const elrFeature = 'eligible.leader.replicas.version';
 const quotas = ['producer_byte_rate', 'consumer_byte_rate'] as const;
-/** No topic has this name, so it has the settings that a new topic would get. */
-const newTopic = '';
 
 /** Reads the condition of a cluster. A broker without a process and without replicas is no part of it. */
 export function conditionOf(view: ClusterView): Condition {

@@ -1,11 +1,14 @@
 import type { Sentence } from '../../../../base/text/korean/sentences';
 import { offsetsTopic } from '../../../../sim/model/topicNames';
+import { isRiskySetting, settingRisks } from '../../../common/harm/settingRisks';
 
-// leftovers.ts notices every changed setting. Add one here and to condition.ts only if the score must know its
-// direction. A stronger value is then free, and with a weaker one the repair is not complete.
+// leftovers.ts notices every changed setting. For the settings here, the score also uses the safe direction that
+// `settingRisks` gives: a longer retention is free, and with a shorter one the repair is not complete. A further row
+// changes the scores of old hand-ins, so it needs an old effect.
 
 /** Something that protects a cluster's data or its service, and that can be measured as a number. */
 export interface Safeguard {
+  /** Only for a safeguard that is no setting of `settingRisks`. */
   readonly isLowerStronger?: true;
   /** Values from this one on count as equally strong. */
   readonly enough?: number;
@@ -21,7 +24,6 @@ export interface Safeguard {
 export const safeMinIsr = 2;
 
 const failureTimeout = (enough: number): Safeguard => ({
-  isLowerStronger: true,
   enough,
   risk: 'The cluster notices the next slow or dead broker later, and producers wait for it until then.',
   tooLow: { below: 3000, risk: 'The next short pause of a broker removes its replicas from the ISR.' },
@@ -70,7 +72,6 @@ export const safeguards = {
     risk: 'If followers fail, the leader acknowledges records with fewer copies, and one more failure can lose them.',
   },
   'unclean.leader.election.enable': {
-    isLowerStronger: true,
     risk: 'If the last replica in sync fails, one that is behind becomes the leader, and records are lost.',
   },
   'retention.ms': shortRetention,
@@ -133,7 +134,8 @@ export interface Reading {
 /** A number that is higher for the stronger of two readings of a safeguard. */
 export function strengthOf({ name, value }: Reading): number {
   const { isLowerStronger, enough, tooLow }: Safeguard = safeguards[name];
-  if (!isLowerStronger) return Math.min(value, enough ?? value);
+  const prefersLower = isRiskySetting(name) ? settingRisks[name].safer === 'lower' : isLowerStronger;
+  if (!prefersLower) return Math.min(value, enough ?? value);
   return tooLow && value < tooLow.below ? Number.NEGATIVE_INFINITY : -Math.max(value, enough ?? value);
 }
 

@@ -9,6 +9,7 @@ import { isBrokenForGood } from '../../../common/checks/check';
 import { allows, type Harm, harmMessage } from '../../../common/harm/harm';
 import { endedHarmSince, interruptionsSince } from '../../../common/harm/interruptions';
 import { lastingHarmSince } from '../../../common/harm/lastingHarm';
+import { uncleanElection } from '../../../common/harm/settingRisks';
 import { commandsOf, type Lab, type Scenario, type Step } from '../format/lab';
 import { damageIn, type FileDamage, neededFiles, originalFiles } from '../operator/fileDamage';
 import { type KeptFile, replaceOperatorFiles, savedOperatorFiles } from '../operator/savedFiles';
@@ -24,7 +25,7 @@ import {
   solutionOf,
 } from '../running/solutions';
 import type { LabFolder } from './labFolder';
-import { type RiskySetting, refusedWritesSince, riskySettingsIn } from './stepEnd';
+import { type LeftSetting, leftSettingsIn, refusedWritesSince } from './stepEnd';
 import { firstOffsetOfStep } from './stepStart';
 import { type Correction, StepTrial } from './stepTrial';
 
@@ -46,7 +47,7 @@ interface Intended {
   /** The topics at the beginning of the step, and those that a solution creates. Any other is the learner's own. */
   readonly topics: ReadonlySet<string>;
   readonly harms: readonly Harm[];
-  readonly riskySettings: readonly RiskySetting[];
+  readonly leftSettings: readonly LeftSetting[];
   /** The files before and after the solutions. */
   readonly files: readonly NamedFiles[];
 }
@@ -105,11 +106,11 @@ export class LabAdvisor {
    * solution cannot be tried.
    */
   async forbiddenHarm(folder: LabFolder, step: Step): Promise<readonly Harm[]> {
-    const { harmless, writable } = this.lab.frontMatter;
-    return [
-      ...(harmless ? await this.unintendedHarm(folder, step, lastingHarmSince) : []),
-      ...(writable ? await this.unintendedHarm(folder, step, refusedWritesSince) : []),
-    ];
+    const { harmless } = this.lab.frontMatter;
+    if (!harmless) return [];
+    const lasting = await this.unintendedHarm(folder, step, lastingHarmSince);
+    if (harmless !== 'strict') return lasting.filter(isBasicHarm);
+    return [...lasting, ...(await this.unintendedHarm(folder, step, refusedWritesSince))];
   }
 
   /** What the learner should know about their way through a step, although it does not keep the step open. */
@@ -117,9 +118,9 @@ export class LabAdvisor {
     if (!this.lab.frontMatter.harmless || !folder.hasStepStart(step.number)) return [];
     const [ended] = await this.unintendedHarm(folder, step, endedHarmSince);
     const warnings: Phrase[] = ended ? [['In production, users would have noticed that {0}', harmMessage(ended)]] : [];
-    for (const { kind, warning } of this.host.withCluster(folder.cluster, (session) => session.read(riskySettingsIn))) {
+    for (const { kind, warning } of this.host.withCluster(folder.cluster, (session) => session.read(leftSettingsIn))) {
       const intended = await this.intendedIn(folder, step);
-      if (intended && !intended.riskySettings.some((each) => each.kind === kind)) warnings.push(warning);
+      if (intended && !intended.leftSettings.some((each) => each.kind === kind)) warnings.push(warning);
     }
     return warnings;
   }
@@ -162,21 +163,21 @@ export class LabAdvisor {
       const restoreStart = sandbox.checkpoint('start');
       const topics = topicNames();
       const harms: Harm[] = [];
-      const riskySettings: RiskySetting[] = [];
+      const leftSettings: LeftSetting[] = [];
       const files = [sandbox.files()];
       for (const solution of [solutionOf(step, this.scenario), ...step.otherSolutions]) {
         restoreStart();
         await runAll(sandbox, solution);
         topics.push(...topicNames());
         files.push(sandbox.files());
-        riskySettings.push(...sandbox.read(riskySettingsIn));
+        leftSettings.push(...sandbox.read(leftSettingsIn));
         harms.push(...sandbox.read((view) => refusedWritesSince(view, firstOffset)));
         // A learner may wait for longer than the solution does.
         await runAll(sandbox, ['kafka-lab clock advance 10m']);
         for (const search of [lastingHarmSince, interruptionsSince, refusedWritesSince])
           harms.push(...sandbox.read((view) => search(view, firstOffset)));
       }
-      return { topics: new Set(topics), harms, riskySettings, files };
+      return { topics: new Set(topics), harms, leftSettings, files };
     });
   }
 
@@ -384,6 +385,13 @@ export class LabAdvisor {
   private commandsToStartOf(step: Step): readonly string[] {
     return [...commandsBefore(this.lab, this.scenario, step), ...step.setup];
   }
+}
+
+const basicSettings = [uncleanElection, 'min.insync.replicas', 'retention.ms', 'retention.bytes', 'cleanup.policy'];
+
+/** What `harmless: true` forbids. Other people's labs rely on it, so new kinds of harm belong to `harmless: strict`. */
+function isBasicHarm({ kind, setting }: Harm): boolean {
+  return kind !== 'more-partitions' && (!setting || basicSettings.includes(setting.name));
 }
 
 function wordsInCommandsOf(lab: Lab): ReadonlySet<string> {

@@ -4,7 +4,8 @@ import { throttleSettings } from '../../../common/checks/throttles';
 import { refusingTopics } from '../../../common/checks/unwritableTopics';
 import type { Harm } from '../../../common/harm/harm';
 import { interruptionsSince } from '../../../common/harm/interruptions';
-import { protectionOn, uncleanElection } from '../../../common/harm/protections';
+import { newTopic, protectionOn } from '../../../common/harm/protections';
+import { uncleanElection } from '../../../common/harm/settingRisks';
 
 // What is wrong with a cluster at the end of a step. `LabAdvisor` compares the learner's end with each solution's.
 
@@ -22,13 +23,13 @@ export function refusedWritesSince(view: StoredCluster, firstOffset: number): re
 }
 
 /** A setting that does no harm yet, but would in the next failure. */
-export interface RiskySetting {
+export interface LeftSetting {
   readonly kind: 'throttle' | 'unclean-default';
   readonly warning: Phrase;
 }
 
-export function riskySettingsIn(view: StoredCluster): readonly RiskySetting[] {
-  const found: RiskySetting[] = [];
+export function leftSettingsIn(view: StoredCluster): readonly LeftSetting[] {
+  const found: LeftSetting[] = [];
   const [throttle] = throttleSettings(view);
   if (throttle)
     found.push({
@@ -39,8 +40,7 @@ export function riskySettingsIn(view: StoredCluster): readonly RiskySetting[] {
         ['After a reassignment, --verify without --preserve-throttles removes it.'],
       ],
     });
-  // No topic has an empty name, so it gets the default.
-  if (view.nodes().some(({ id }) => protectionOn(view, '', id, uncleanElection).toLowerCase() === 'true'))
+  if (view.nodes().some(({ id }) => protectionOn(view, newTopic, id, uncleanElection).toLowerCase() === 'true'))
     found.push({
       kind: 'unclean-default',
       warning: [

@@ -362,7 +362,7 @@ export class LabPrinter {
     if (!hasTick || keepsOldText(this.context) || step !== this.attempt.step) return;
     const deletion = advisor
       .harmOfStep(folder, step, lastingHarmSince)
-      .find((harm) => isFinal(harm) && harm.kind !== 'records-lost');
+      .find((harm) => isFinal(harm) && harm.kind !== 'records-lost' && harm.kind !== 'more-partitions');
     if (deletion) this.print(['Deleted records do not count as lost, but {0}', harmMessage(deletion)]);
   }
 

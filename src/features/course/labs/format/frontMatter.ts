@@ -76,8 +76,11 @@ export const labFields: Fields<FrontMatter> = {
   combined: yesOrNo(false),
   reasons: yesOrNo(true),
   operator: yesOrNo(false),
-  harmless: yesOrNo(false),
-  writable: yesOrNo(false),
+  harmless: field<boolean | 'strict'>(
+    ['{0} or {1}', 'true, false', 'strict'],
+    (value) => (typeof value === 'boolean' || value === 'strict' ? value : undefined),
+    false,
+  ),
   seed: field(['a whole number'], wholeNumber(0, Number.MAX_SAFE_INTEGER), 7),
   clock: field(
     ['{0} or {1}', 'manual', 'script'],

@@ -20,10 +20,11 @@ export interface FrontMatter {
   readonly reasons: boolean;
   /** The learner has only what an operator has: Kafka's scripts, and a folder with the brokers' files and logs. */
   readonly operator: boolean;
-  /** A step stays open after lasting harm that none of its solutions does. */
-  readonly harmless: boolean;
-  /** A step stays open while a topic of the lab refuses writes, unless one of its solutions ends that way too. */
-  readonly writable: boolean;
+  /**
+   * A step stays open after lasting harm that none of its solutions does. With 'strict', more partitions, each weaker
+   * setting that can cost records, and a topic that refuses writes count too.
+   */
+  readonly harmless: boolean | 'strict';
   readonly seed: number;
   /** With 'script', `sleep` moves the cluster's clock. */
   readonly clock: 'manual' | 'script';

@@ -15,8 +15,7 @@ profiles: [4.3-kraft]
 clock: script
 brokers: 3
 seed: 7
-harmless: true
-writable: true
+harmless: strict
 requires: [a-topic]
 teaches: []
 ---

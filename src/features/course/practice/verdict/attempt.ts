@@ -1,7 +1,7 @@
 import type { History } from '../../../../sim/model/history';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { evaluateCheck } from '../../../common/checks/check';
-import { uncleanElection } from '../../../common/harm/protections';
+import { uncleanElection } from '../../../common/harm/settingRisks';
 import type { Exercise } from '../format/exercise';
 import { type Change, changesBetween, type Facts, factsOf } from './facts';
 import { type Condition, conditionOf, Goal } from './goal';

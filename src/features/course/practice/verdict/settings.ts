@@ -1,7 +1,7 @@
 import { topicConfigDescriber } from '../../../../sim/cluster/configs/describeTopicConfigs';
 import { brokerConfigState, catalogOf, firstLiveBroker } from '../../../../sim/cluster/nodeConfigs';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
-import { limitOf, weakens } from '../../../common/harm/protections';
+import { protectsRecords, weakens } from '../../../common/harm/settingRisks';
 import type { Change } from './facts';
 
 /** A change of the value that applies to a topic, which is that of the brokers if the topic has none. */
@@ -25,13 +25,15 @@ export function topicSettingOf(view: StoredCluster, { name, before, after }: Cha
     topic,
     setting,
     isSame: old === now,
-    isLessSafe: old !== now && (weakens(setting, old, now) || refusesMore(setting, old, now, smallestIsr)),
+    isLessSafe:
+      old !== now &&
+      ((protectsRecords(setting) && weakens(setting, old, now)) || refusesMore(setting, old, now, smallestIsr)),
   };
 }
 
 function refusesMore(setting: string, old: string, now: string, smallestIsr: number): boolean {
   if (setting === 'min.insync.replicas') return Number(now) > smallestIsr;
-  return setting === 'max.message.bytes' && limitOf(now) < limitOf(old);
+  return setting === 'max.message.bytes' && weakens(setting, old, now);
 }
 
 export const isThrottle = ({ name }: Change): boolean =>
