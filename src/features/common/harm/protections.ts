@@ -1,4 +1,5 @@
 import type { Phrase } from '../../../base/text/phrase';
+import type { ClusterNode } from '../../../sim/model/cluster';
 import { brokerConfigText } from '../../../sim/model/effectiveConfig';
 import { isBroker } from '../../../sim/model/liveness';
 import { type ConfigSource, isLogConfig, LogConfig } from '../../../sim/model/logConfig';
@@ -23,36 +24,35 @@ export function protectionOn(configs: ConfigSource, topic: string, id: number, s
   return own ?? brokerConfigText(configs, node, brokerNames[setting] ?? setting) ?? '';
 }
 
-interface Protection {
+type Values = ReadonlyMap<string, string>;
+
+/** The settings of `settingRisks` at one moment. They stay valid after the cluster has changed. */
+export interface Protections {
+  /** The values that each topic sets itself. */
+  readonly topics: ReadonlyMap<string, Values>;
+  /** Each node's own settings, and its defaults for topics. */
+  readonly nodes: ReadonlyMap<number, Values>;
+}
+
+export function protectionsOf(view: ClusterView): Protections {
+  const valuesOf = (node: ClusterNode): Values => {
+    // Of a topic's settings, a separate controller reads only one.
+    const names = riskySettingNames.filter(
+      (name) => isBroker(node) || settingRisks[name].owner === 'node' || name === uncleanElection,
+    );
+    return new Map(names.map((name) => [name, protectionOn(view, newTopic, node.id, name)]));
+  };
+  return {
+    topics: new Map(view.topics().map(({ name }) => [name, new Map(view.configs('topic', name))])),
+    nodes: new Map(view.nodes().map((node) => [node.id, valuesOf(node)])),
+  };
+}
+
+export interface WeakerProtection {
   /** Undefined for a node's own setting, and for its default for new topics. */
   readonly topic: string | undefined;
   readonly nodeId: number;
   readonly setting: RiskySettingName;
-  readonly value: string;
-}
-
-/** The values of all settings of `settingRisks` at one moment. They stay valid after the cluster has changed. */
-export type Protections = ReadonlyMap<string, Protection>;
-
-export function protectionsOf(view: ClusterView): Protections {
-  const protections = new Map<string, Protection>();
-  const topics = [...view.topics().map(({ name }) => name), undefined];
-  for (const node of view.nodes()) {
-    for (const setting of riskySettingNames) {
-      const isOfTopic = settingRisks[setting].owner === 'topic';
-      // Of a topic's settings, a separate controller reads only this one.
-      if (isOfTopic && !isBroker(node) && setting !== uncleanElection) continue;
-      for (const topic of isOfTopic ? topics : [undefined]) {
-        const value = protectionOn(view, topic ?? newTopic, node.id, setting);
-        protections.set(`${topic ?? newTopic} ${node.id} ${setting}`, { topic, nodeId: node.id, setting, value });
-      }
-    }
-  }
-  return protections;
-}
-
-export interface WeakerProtection extends Protection {
-  readonly oldValue: string;
   /** Such as "orders is less safe: its min.insync.replicas is 1 instead of 2". */
   readonly what: Phrase;
 }
@@ -62,16 +62,35 @@ export interface WeakerProtection extends Protection {
  * which it is weaker. A topic or a node that only one state has does not count.
  */
 export function weakerProtections(before: Protections, after: Protections): readonly WeakerProtection[] {
-  const found = new Map<string, WeakerProtection>();
-  for (const [place, protection] of after) {
-    const { topic, nodeId, setting, value } = protection;
-    const oldValue = before.get(place)?.value;
-    const key = topic === undefined ? place : `${topic} ${setting}`;
-    if (oldValue === undefined || found.has(key) || !weakens(setting, oldValue, value)) continue;
-    const what = weakerSettingPhrase(topic ?? ['node {0}', nodeId], setting, oldValue, value);
-    found.set(key, { ...protection, oldValue, what });
+  const compare = (
+    topic: string | undefined,
+    nodeId: number,
+    setting: RiskySettingName,
+  ): WeakerProtection | undefined => {
+    const [old, now] = [valueIn(before, topic, nodeId, setting), valueIn(after, topic, nodeId, setting)];
+    if (old === undefined || now === undefined || old === now || !weakens(setting, old, now)) return undefined;
+    return { topic, nodeId, setting, what: weakerSettingPhrase(topic ?? ['node {0}', nodeId], setting, old, now) };
+  };
+  const nodeIds = [...after.nodes.keys()];
+  const topicSettings = riskySettingNames.filter((name) => settingRisks[name].owner === 'topic');
+  const found: (WeakerProtection | undefined)[] = [];
+  for (const topic of after.topics.keys()) {
+    if (!before.topics.has(topic)) continue;
+    for (const setting of topicSettings) found.push(nodeIds.map((id) => compare(topic, id, setting)).find(Boolean));
   }
-  return [...found.values()];
+  for (const id of nodeIds) found.push(...riskySettingNames.map((setting) => compare(undefined, id, setting)));
+  return found.filter((each) => each !== undefined);
+}
+
+/** Undefined if the state has no such node, or the node does not read this setting. */
+export function valueIn(
+  { topics, nodes }: Protections,
+  topic: string | undefined,
+  nodeId: number,
+  setting: RiskySettingName,
+): string | undefined {
+  const ofNode = nodes.get(nodeId)?.get(setting);
+  return ofNode === undefined ? undefined : (topics.get(topic ?? newTopic)?.get(setting) ?? ofNode);
 }
 
 export function weakerSettingPhrase(owner: Phrase, setting: RiskySettingName, old: string, now: string): Phrase {
