@@ -223,7 +223,7 @@ export const explainSentences = {
   'dynamic value of controller {0}': '{0}번 컨트롤러의 동적 설정',
   'server.properties of controller {0}': '{0}번 컨트롤러의 server.properties',
   'not used now, but it decides as soon as node {0} becomes the active controller':
-    '지금은 쓰이지 않지만, 노드 {0}{이/가} 액티브 컨트롤러가 되는 즉시 이 값이 적용됨',
+    '지금은 쓰이지 않지만, 노드 {0}{이/가} 활성 컨트롤러가 되는 즉시 이 값이 적용됨',
   'the controller does not read it': '컨트롤러는 이 값을 읽지 않음',
   '{0} on the controller': '컨트롤러에서 {0}',
   'Add replicas with a reassignment, up to {0} in a partition.':
