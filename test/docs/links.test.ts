@@ -52,7 +52,7 @@ test('every page is at most two clicks from the README', () => {
   expect(pages.filter((page) => page !== 'README.md' && !reached.includes(page))).toEqual([]);
 });
 
-test.each([[['docs/ARCHITECTURE.md']], [['docs/CONTRIBUTING.md', 'docs/RECIPES.md']]])(
+test.each([[['docs/ARCHITECTURE.md', 'docs/CODE_INDEX.md']], [['docs/CONTRIBUTING.md', 'docs/RECIPES.md']]])(
   'the paths in %s exist',
   (group) => {
     const paths = Array.from(
