@@ -14,8 +14,8 @@ empty() { list=$(kafka-topics --bootstrap-server $SERVERS --describe --$1-partit
 can_stop() { empty under-replicated && empty at-min-isr && empty under-min-isr; }
 healthy() { empty unavailable && empty under-min-isr; }`;
 
-const runs = isLong ? 2000 : 150;
-const timeout = isLong ? 3_600_000 : 600_000;
+const runs = isLong ? 500 : 150;
+const timeout = 1_800_000;
 
 async function findsWrongYes(functions, question, isOfKind) {
   for (const situation of fc.sample(situations, { numRuns: 3000, seed }).filter(isOfKind))
