@@ -146,5 +146,9 @@ test.each(Object.keys(damages))("lab reset restores an operator's files that are
   for (const [name, text] of Object.entries(intact))
     writeFileSync(join(folder, name), damages[kind](Buffer.from(text)));
   await type(lab('lab reset'));
-  expect(texts()).toEqual(intact);
+  expect(texts()).toMatchObject(intact);
+  const kept = Object.keys(texts()).filter((name) => !(name in intact));
+  expect(kept.sort()).toEqual(
+    ['broker-1.properties', 'broker-2.properties', 'broker-3.properties', 'plan.json'].map((name) => `${name}.mine`),
+  );
 });

@@ -59,20 +59,17 @@ export class LabCoach {
     const verdict = await this.judge.judge(attempt, line, exitCode, this.before).catch(ignoreFailedSearch);
     // A small screen has no room for a drawing beside an error, its hint and the verdict.
     if (!(hasError && verdict?.kind === 'wrong')) for (const row of drawing) context.out(row);
-    if (
-      attempt.lab.frontMatter.operator &&
-      this.before &&
-      line.includes('kafka-server-start') &&
-      verdict?.kind !== 'done'
-    )
-      await (await import('../../course/labs/commands/remark')).printEarlyStart(
-        context,
-        attempt,
-        this.before.nextOffset,
-      );
+    // The end of a step has this remark too.
+    if (verdict?.kind !== 'done') await this.remarkOnStart(context, attempt, line);
     if (verdict?.kind === 'done') await context.runAttached('kafka-lab', ['lab', 'check']);
     else if (verdict && verdict.kind !== 'nothing')
       await (await import('../../course/labs/commands/remark')).printRemark(context, attempt, verdict);
+  }
+
+  private async remarkOnStart(context: CliContext, attempt: LabAttempt, line: string): Promise<void> {
+    if (!attempt.lab.frontMatter.operator || !this.before || !line.includes('kafka-server-start')) return;
+    const { printEarlyStart } = await import('../../course/labs/commands/remark');
+    await printEarlyStart(context, attempt, this.before.nextOffset).catch(ignoreFailedSearch);
   }
 
   private async judgeExercise(context: CliContext): Promise<void> {

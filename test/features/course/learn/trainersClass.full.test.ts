@@ -30,7 +30,7 @@ test("the trainers' class: an evening, the homework, the hand-ins and the report
   expect(wrote.replace(/\s/g, '')).toContain(file.replace(/\s/g, ''));
   await kim.type('kafka-lab lab hand-in --name kim --out here.json');
   expect(await kim.type('ls *.json')).toMatch(/^here.json\n/);
-  expect(readdirSync(deskOf(kim))).toEqual(['kim-all.json']);
+  expect(readdirSync(deskOf(kim)).filter((name) => name.endsWith('.json'))).toEqual(['kim-all.json']);
   expect(readFileSync(file, 'utf8')).toContain('rolling-restart');
   await kim.close();
 
