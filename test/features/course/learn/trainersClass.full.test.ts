@@ -41,7 +41,12 @@ test("the trainers' class: an evening, the homework, the hand-ins and the report
   const trainer = await TypedShell.open();
   cpSync(ofEvening, join(deskOf(trainer), 'evening.json'));
   cpSync(file, join(deskOf(trainer), 'homework.json'));
-  const report = oneLine(await trainer.type('kafka-lab lab report .'));
+  // A terminal lists only the first misses, and the page has all.
+  const pageOfReport = async () => {
+    await trainer.type('kafka-lab lab report . --out ../class.html');
+    return oneLine(readFileSync(join(trainer.folder, 'class.html'), 'utf8'));
+  };
+  const report = await pageOfReport();
   expect(report).toContain('1 of 1 missed lab 45, the question in step 1');
   expect(report).not.toContain('two people');
   const csv = await trainer.type('kafka-lab lab report homework.json --format csv');
@@ -49,7 +54,6 @@ test("the trainers' class: an evening, the homework, the hand-ins and the report
   expect(csv).toContain('kim,rolling-restart,5,yes,1 of 2,');
 
   cpSync(join(deskOf(namesake), 'kim-all.json'), join(deskOf(trainer), 'namesake.json'));
-  expect(oneLine(await trainer.type('kafka-lab lab report .'))).toMatch(
-    /may be two people: kim .*1 of 2 missed lab 45, the question in step 1/,
-  );
+  expect(oneLine(await trainer.type('kafka-lab lab report .'))).toContain('may be two people: kim');
+  expect(await pageOfReport()).toContain('1 of 2 missed lab 45, the question in step 1');
 });
