@@ -76,8 +76,8 @@ function settingIn({ options, operands, strayWords }: TypedCall, name: string): 
 function typedZooKeeper(words: readonly string[]): string | undefined {
   const call = readCall(words);
   if (!call) return undefined;
-  const connect = optionValue(call, 'zookeeper') || settingIn(call, 'zookeeper.connect');
-  return call.tool === 'zookeeper-shell' ? call.operands[0] : connect;
+  const option = call.tool === 'zookeeper-shell' ? 'server' : 'zookeeper';
+  return optionValue(call, option) || settingIn(call, 'zookeeper.connect');
 }
 
 export function typedServers({ words }: ToolRun, view: ClusterView): TypedServers | undefined {

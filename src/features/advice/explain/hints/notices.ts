@@ -50,7 +50,8 @@ export function printNoticeForClients(context: CliContext, producer?: OwnProduce
     const properties = new Map([['client.id', 'kafka-lab']]);
     if (producer?.transactionalId) properties.set('transactional.id', producer.transactionalId);
     const client = { kind: producer ? 'producer' : 'admin', protocol, properties } as const;
-    const words = ['kafka-lab', '--topic', producer?.topic ?? ''] as const;
+    // It needs the same permissions as this tool.
+    const words = ['kafka-console-producer', '--topic', producer?.topic ?? ''] as const;
     const subjects = ['ssl', 'sasl'];
     if (mayBeDenied(view, client, { words, firstOffset: view.past.nextOffset() })) subjects.push('acls');
     if (!producer || mayBeThrottled(view, client)) subjects.push('quotas');
