@@ -92,6 +92,8 @@ const unjudged = {
   },
   // judgeEffects, judgeRisks and judgeRehearsal read them in another answer, or in the text.
   elsewhere: { 'explain PARTITION': ['effects', 'risks'], 'rehearse lose': ['risks'] },
+  // `property/mixed` judges it.
+  mixed: { explain: ['otherCauses'] },
   // Free text. Only the scenarios of explain and rehearse test it.
   text: { 'explain PARTITION': ['linkWarnings', 'notes'], explain: ['notes'], 'rehearse lose': ['unknowns'] },
 };
