@@ -78,6 +78,7 @@ export const pageSentences = {
   '{0} Broker {1} has it only in memory.': '{0} 브로커 {1}에서는 메모리에만 있습니다.',
   'not in ISR, may lead': 'ISR에 없음, 리더 자격 있음',
   'in ISR': 'ISR에 있음',
+  follower: '팔로워',
   'not in ISR': 'ISR에 없음',
   'first attempt': '재전송 전 레코드',
   'log differs': '로그 불일치',
