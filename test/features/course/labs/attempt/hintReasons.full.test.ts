@@ -70,7 +70,12 @@ test.each([
   ['23.3', lab('broker start 2'), 'are a majority', /no majority/],
   ['27.2', [], 'A broker is still the controller', /A KRaft controller is active/],
   ['28.2', [], 'still running', /not noticed/],
-  ['40.1', lab('broker stop 1', 'broker start 4', 'broker kill 3', 'clock advance 20s'), 'no leader', /3 stopped/],
+  [
+    '40.1',
+    lab('broker stop 1', 'broker start 4', 'broker kill 3', 'clock advance 20s'),
+    'no running leader',
+    /3 stopped/,
+  ],
 ])('step %s: after %j the hints say "%s", and not %s', async (place, commands, truth, falsehood) => {
   const { hints } = await after(place, () => commands);
   expect(hints).toContain(truth);

@@ -31,5 +31,5 @@ test('a task may leave the way of its solution, until it breaks a check for good
   const shell = await shellIn(36, 1);
   expect(await shell.type('kafka-lab broker stop 3')).not.toContain('✗ ');
   expect(await shell.type('check')).not.toMatch(/went wrong|too early/);
-  expect(oneLine(await shell.type('kafka-lab broker stop 2'))).toContain('✗ orders has been without a leader');
+  expect(oneLine(await shell.type('kafka-lab broker stop 2'))).toContain('came too early, because broker 3');
 });
