@@ -58,9 +58,7 @@ test('a rolling restart names a wait only for the brokers that have something to
   await succeed('kafka-lab replication catch-up 45s');
   expect(await text('rehearse restart')).not.toContain('waits');
   await succeed(`${create} pay --replica-assignment 1:2`);
-  expect(await text('rehearse restart')).toContain(
-    'waits 45.0 s for these brokers to catch up after a start: 1, 2.',
-  );
+  expect(await text('rehearse restart')).toContain('waits 45.0 s for these brokers to catch up after a start: 1, 2.');
   expect(await text('rehearse restart 1 2')).toContain('After each start, the rehearsal waits 45.0 s');
 });
 
