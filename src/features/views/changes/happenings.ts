@@ -24,14 +24,15 @@ export function eventFindings(view: StoredCluster, before: ClusterState, transla
   if (!hasContinued(view, before)) return [];
   return view.events
     .groupedSince(before.nextOffset, translate)
-    .filter(({ first }) => toldKinds.includes(first.kind) && !isScheduling(view, first.offset))
+    .filter(({ first }) => toldKinds.includes(first.kind) && !isWait(view, first.offset))
     .sort((one, other) => toldKinds.indexOf(one.first.kind) - toldKinds.indexOf(other.first.kind))
     .map((group) => findingOf(view, group));
 }
 
-/** The report names a command with `--after` among the pending ones. */
-function isScheduling(view: StoredCluster, offset: number): boolean {
+/** The report names a command with `--after` and a waiting shutdown among the pending ones, if they still are. */
+function isWait(view: StoredCluster, offset: number): boolean {
   const [entry] = view.past.records({ firstOffset: offset, lastOffset: offset });
+  if (entry?.record.type === 'FaultRecord') return entry.record.kind === 'pending-shutdown';
   return entry?.record.type === 'ScheduledActionRecord' && entry.record.state === 'pending';
 }
 

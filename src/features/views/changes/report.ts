@@ -1,6 +1,6 @@
 import { parsePartitionName, partitionText } from '../../../base/protocol/topicPartition';
 import { fitLine } from '../../../base/text/fitLine';
-import { offeredChange } from '../../../base/text/phrase';
+import { english, offeredChange } from '../../../base/text/phrase';
 import type { Partition } from '../../../sim/model/cluster';
 import { findPartition } from '../../../sim/model/findPartition';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
@@ -142,6 +142,8 @@ function columnsOf({ columns }: Canvas): number {
 
 function linesOf({ text, tone, beginsWithName }: Finding, canvas: Canvas): readonly string[] {
   const line = canvas.translate(text);
-  const rows = fitLine(beginsWithName ? line : line.charAt(0).toUpperCase() + line.slice(1), columnsOf(canvas));
+  // A Korean sentence has no capital, and a Latin letter at its start belongs to a name.
+  const keepsCase = beginsWithName || line !== english(text);
+  const rows = fitLine(keepsCase ? line : line.charAt(0).toUpperCase() + line.slice(1), columnsOf(canvas));
   return tone ? rows.map(canvas.paint[tone]) : rows;
 }

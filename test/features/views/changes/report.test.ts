@@ -159,3 +159,20 @@ describe('replication show on a terminal', () => {
     expect(partitions.at(-1)).toEqual(await data('kafka-lab replication show orders-4'));
   });
 });
+
+test('a Korean sentence keeps the case of the name at its start', async () => {
+  const { piped, show } = await cluster();
+  await piped(...beforeLoss, election);
+  expect(await show('undo', { language: 'ko' })).toMatch(/^orders-0에서 유실됐던/m);
+});
+
+test('a shutdown is reported as waiting only while it waits', async () => {
+  const { piped, show } = await cluster();
+  await piped('controller stop 101 102');
+  expect(await show('broker stop 1 --no-wait')).toContain('Still shutting down: broker 1.');
+  const zooKeeper = await cluster({ init: '--profile 2.8-zk' });
+  await zooKeeper.piped('fault pause 1');
+  const report = await zooKeeper.show('broker stop 2');
+  expect(report).toContain('Broker 2 has stopped.');
+  expect(report).not.toContain('waits for the controller');
+});
