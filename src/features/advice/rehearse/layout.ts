@@ -1,4 +1,4 @@
-import { wrapWords } from '../../../base/text/columns';
+import { fitLine } from '../../../base/text/fitLine';
 import type { Phrase } from '../../../base/text/phrase';
 import { tableLines } from '../../../base/text/table';
 import type { Canvas } from '../../common/command/printing/canvas';
@@ -8,7 +8,7 @@ const maxRows = 60;
 
 /** Breaks a sentence into lines that fit the terminal's width (`columns`). Without a width, it stays one line. */
 export function wrapText(text: string, { columns }: Canvas): Iterable<string> {
-  return columns === undefined ? [text] : wrapWords(text, columns);
+  return fitLine(text, columns);
 }
 
 /** Translates a sentence, gives it a colour, and breaks it into lines. */

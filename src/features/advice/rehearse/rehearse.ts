@@ -11,6 +11,7 @@ import { localized } from '../../common/command/language';
 import { type Canvas, terminalCanvas } from '../../common/command/printing/canvas';
 import { inEnglish } from '../../common/command/printing/claimData';
 import type { FormatOption } from '../../common/command/printing/output';
+import { fullDisk } from '../../common/obstacles/nodeObstacles';
 import { lossLines, orderLines, restartLines } from './lines';
 import type { Outage } from './outages';
 import { countsOf } from './ranking';
@@ -98,6 +99,9 @@ export async function rehearseRestart(
   else {
     if (safeOrder) for (const line of orderLines(result, canvas)) context.out(line);
     printResult(context, canvas, options, judgement, restartLines(result, canvas, all));
+    const { view } = context.open();
+    for (const disk of result.startFirst.flatMap((id) => fullDisk(view, view.node(id)!) ?? []))
+      printHint(context, ['A start fails now, because {0}.', disk.text]);
     if (judgement.verdict === 'safe')
       printHint(context, ['This is safe only with acks=all, and if you wait for the full ISR after each broker.']);
   }

@@ -38,15 +38,15 @@ export function surveyPartitions(view: ClusterView, lostIds: readonly number[] =
   const serving = servingBrokerIds(view);
   const [refusing, onlyCopies] = [[] as string[], [] as string[]];
   const [inSyncIds, outOfSyncIds] = [new Set<number>(), new Set<number>()];
+  // With such a fault, a running follower may not fetch, and a broker without a session may still lead and fetch.
+  const hasFault = view.cuts().length + view.delays().length > 0 || [...serving].some((id) => slowFollower(view, id));
   for (const topic of view.topics()) {
     for (const { partition, leader, replicas, isr, elr } of view.partitionTexts(topic)) {
       const [replicaIds, isrIds] = [brokerIdList(replicas), brokerIdList(isr)];
       for (const id of replicaIds) (isrIds.includes(id) ? inSyncIds : outOfSyncIds).add(id);
       const hasEnough = isrIds.length >= requiredIsrSize(view, topic.name, leader, replicaIds.length);
       const isServed = serving.has(leader) && hasEnough && isrIds.every((id) => serving.has(id));
-      // A broker that is cut off only from the controller still leads and fetches.
-      const takesWrites =
-        isServed || (view.cuts().length > 0 && confirmsWrites(view, view.partition(topic, partition)!));
+      const takesWrites = hasFault ? confirmsWrites(view, view.partition(topic, partition)!) : isServed;
       if (!takesWrites) refusing.push(`${topic.name}-${partition}`);
       const holders = [...isrIds, ...brokerIdList(elr)];
       if (holders.length > 0 && holders.every((id) => lostIds.includes(id)))

@@ -108,3 +108,24 @@ test('a plan is not safe if it adds a replica to a used rack while another rack 
   write('plan.json', planOf([1, 3]));
   expect((await data('kafka-lab rehearse reassign plan.json')).verdict).toBe('safe');
 });
+
+test.each(['fault cut 1 2', 'fault slow-follower 2'])(
+  'after %s, a rehearsal counts the waiting writes',
+  async (fault) => {
+    const topics = [`${create} pay --replica-assignment 1:2`, `${create} other --replica-assignment 1:3`];
+    const { text } = await clusterAfter('init --seed 7', ...topics, fault);
+    expect(await text('rehearse restart')).toContain('already fail or wait in 1 partition: pay-0');
+  },
+);
+
+test('a terminal says that a broker to start needs free space first, and keeps a command in one row', async () => {
+  const { succeed } = terminalFolder();
+  await succeed('kafka-lab init --seed 7 --brokers 4');
+  await succeed(`${create} pay --replica-assignment 1:2:3:4 --config min.insync.replicas=2`);
+  for (const line of ['fault fill-disk 3', 'produce pay a', 'fault pause 4', 'clock advance 1m'])
+    await succeed(`kafka-lab ${line}`);
+  const { out, err } = await succeed('kafka-lab rehearse restart', { showsOutput: true, shownColumns: 80 });
+  expect(out).toContain('kafka-lab fault resume 4');
+  await succeed(/kafka-lab fault clear 3/.exec(err)![0]);
+  await succeed('kafka-lab broker start 3');
+});
