@@ -1,4 +1,4 @@
-import { joinPhrases, type Phrase } from '../../../../base/text/phrase';
+import { english, joinPhrases, type Phrase } from '../../../../base/text/phrase';
 import { timeText } from '../../../../base/text/timeText';
 import type { Diagnosis } from '../diagnosis/diagnosis';
 import { commandLines, joinedDiagnoses, printDiagnoses } from '../diagnosis/diagnosisPage';
@@ -81,13 +81,13 @@ export function printProblems(
   });
   printDiagnoses(printer, full);
   const further = joined.slice(full.length);
-  for (const each of further.slice(0, briefCount)) printer.printText(briefText(each), indent);
+  for (const each of further.slice(0, briefCount)) printer.printText(briefText(each, joined[0]!), indent);
   const counted = further.slice(briefCount);
   for (const each of counted.filter(({ troubles }) => !troubles)) printer.printText(each.sentences[0]!, indent);
   const others = [...counted.filter(({ troubles }) => troubles), ...otherCauses];
   if (others.length > 0) {
     const troubles = troubleList(others.flatMap((each) => each.troubles!));
-    printer.printText(['Other causes affect {0}. See: {1}', troubles, commandFor(others[0]!)], indent);
+    printer.printText(['{0} See: {1}', ['Also affected: {0}.', troubles], commandFor(others[0]!)], indent);
   }
   const repairCount = (some: readonly Diagnosis[]): number => some.flatMap(({ repairs }) => repairs).length;
   return repairCount(joined) - repairCount(full);
@@ -95,10 +95,21 @@ export function printProblems(
 
 const commandFor = ({ subject }: { readonly subject: string }): string => `kafka-lab explain ${subject || '--all'}`;
 
-function briefText(diagnosis: Diagnosis): Phrase {
-  const { troubles, sentences, causes, endsAtMs } = diagnosis;
-  const what: Phrase = troubles ? ['Another cause affects {0}.', troubleList(troubles)] : sentences[0]!;
-  const proved = joinPhrases(causes.filter(({ isProved }) => isProved).map(({ text }) => text));
+const provedTexts = ({ causes }: Diagnosis): readonly Phrase[] =>
+  causes.filter(({ isProved }) => isProved).map(({ text }) => text);
+
+/** A lost quorum is a cause of every other trouble too. The page does not spell it out each time. */
+function causesBeside(first: Diagnosis, diagnosis: Diagnosis): readonly Phrase[] {
+  const [named, own] = [provedTexts(first).map(english), provedTexts(diagnosis)];
+  const further = own.filter((text) => !named.includes(english(text)));
+  return named.length > 1 && own.length - further.length === named.length ? [['as above'], ...further] : own;
+}
+
+/** @param first the diagnosis at the top of the page */
+function briefText(diagnosis: Diagnosis, first: Diagnosis): Phrase {
+  const { troubles, sentences, endsAtMs } = diagnosis;
+  const what: Phrase = troubles ? ['Also affected: {0}.', troubleList(troubles)] : sentences[0]!;
+  const proved = joinPhrases(causesBeside(first, diagnosis));
   if (proved) return ['{0} Cause: {1}. See: {2}', what, proved, commandFor(diagnosis)];
   if (endsAtMs) return ['{0} It ends by itself at {1}. See: {2}', what, timeText(endsAtMs), commandFor(diagnosis)];
   return ['{0} See: {1}', what, commandFor(diagnosis)];

@@ -37,6 +37,8 @@ export function causeGroups(view: StoredCluster): readonly CauseGroup[] {
         ({ partition }) => isInternalTopic(partition.topic),
         ({ kind }) => rankOf(kind),
         ({ reasons }) => -reasons.length,
+        // After a crash that the cluster has not noticed, such a partition gets no new leader. It needs the fix.
+        ({ partition, kind }) => !(kind === 'no-leader' && partition.isr.length <= 1),
       ),
     );
   const groups: { readonly example: Suffering; readonly members: Suffering[][] }[] = [];

@@ -102,7 +102,8 @@ export function joinedDiagnoses(diagnoses: readonly Diagnosis[]): readonly Diagn
   const keyOf = ({ causes, endsAtMs, next, repairs }: Diagnosis) => JSON.stringify([causes, endsAtMs, next, repairs]);
   return Array.from(groupBy(diagnoses, keyOf).values(), (alike) => {
     const troubles = alike.flatMap((each) => each.troubles ?? []);
-    const sentences = alike.flatMap((each) => each.sentences);
+    const all = alike.flatMap((each) => each.sentences);
+    const sentences = [...new Map(all.map((sentence) => [english(sentence), sentence])).values()];
     return { ...alike[0]!, sentences, ...(troubles.length > 0 && { troubles }) };
   });
 }

@@ -1,3 +1,4 @@
+import { byRules } from '../../../../base/orderedRules';
 import { partitionText } from '../../../../base/protocol/topicPartition';
 import { countPhrase, joinPhrases, type Phrase } from '../../../../base/text/phrase';
 import { hasActiveLeader } from '../../../../sim/log/replication';
@@ -42,7 +43,7 @@ export const rankOf = (kind: TroubleKind | undefined): number =>
 /** Whether applications notice it. */
 export const isOutage = (kind: string): boolean => kind === 'no-leader' || kind === 'no-writes';
 
-/** Includes Kafka's own topics, but none that is being deleted. */
+/** Kafka's own topics come last, so that a short list names the user's. A topic that is being deleted is left out. */
 export function troubledPartitions(view: StoredCluster): readonly TroubledPartition[] {
   const reachable = new Map<number, boolean>();
   const reaches = (leader: number): boolean => {
@@ -50,7 +51,7 @@ export function troubledPartitions(view: StoredCluster): readonly TroubledPartit
     return reachable.get(leader)!;
   };
   const found: TroubledPartition[] = [];
-  for (const topic of view.topics())
+  for (const topic of view.topics().toSorted(byRules(({ name }) => isInternalTopic(name))))
     for (const partition of topic.deleting ? [] : view.partitions(topic)) {
       const isLed = hasActiveLeader(view, partition);
       const isReachable = isLed && reaches(partition.leader);

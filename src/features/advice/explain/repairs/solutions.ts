@@ -63,18 +63,19 @@ export function planSolutions(view: StoredCluster, partition: Partition): Soluti
   const [clearing, voters] = [faultClearing(view), downVoters(view)];
   // A voter that returns with its replica can win the election, although it has fewer records.
   const votingReplicas = missing.filter((id) => voters.some((voter) => voter.id === id));
-  const restore = (parts: readonly Part[]) => [
-    ...(parts.includes('faults') ? clearing : []),
-    ...zooKeeperReturn(view),
-    ...commandsThatStart(voters.filter(({ id }) => parts.includes(id) || !votingReplicas.includes(id))),
-    ...commandsOf(
-      brokerRepair(
-        view,
-        partition,
-        parts.filter((part) => part !== 'faults'),
+  const restore = (parts: readonly Part[]) =>
+    withoutSecondClear([
+      ...(parts.includes('faults') ? clearing : []),
+      ...zooKeeperReturn(view),
+      ...commandsThatStart(voters.filter(({ id }) => parts.includes(id) || !votingReplicas.includes(id))),
+      ...commandsOf(
+        brokerRepair(
+          view,
+          partition,
+          parts.filter((part) => part !== 'faults'),
+        ),
       ),
-    ),
-  ];
+    ]);
   const faults: readonly Part[] = clearing.length > 0 ? ['faults'] : [];
   const electVia = (id: number, restored: readonly Part[] = []): readonly Words[] => {
     const broker = view.node(id)!;
@@ -256,4 +257,12 @@ function subsetsOf(parts: readonly Part[]): readonly (readonly Part[])[] {
   let sets: (readonly Part[])[] = [[]];
   for (const part of parts) sets = [...sets, ...sets.map((set) => [...set, part])];
   return sets.sort((one, other) => one.length - other.length);
+}
+
+/** `fault clear` also ends the fault of each disk, so `fault clear 3` directly after it adds nothing. */
+function withoutSecondClear(commands: readonly Words[]): readonly Words[] {
+  const isClear = (words: Words): boolean => words[1] === 'fault' && words[2] === 'clear';
+  const [first] = commands;
+  if (!first || !isClear(first) || first.length > 3) return commands;
+  return commands.filter((_, index) => index === 0 || !commands.slice(1, index + 1).every(isClear));
 }
