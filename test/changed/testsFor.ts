@@ -56,6 +56,7 @@ export const testsWithoutFolder: Readonly<Record<string, readonly string[]>> = {
   'src/features/views/events': ['test/features/views/events', 'test/cli/messages'],
   'src/features/views/logs': ['test/sim/nodeLogs/'],
   'src/features/views/metadata': ['test/process/metadataLog', 'test/sim/cluster/kraft/'],
+  'src/features/views/replication': ['test/features/views/changes', 'test/features/views/screens'],
   'src/features/operations/replication': ['test/kafka/clients/stepwiseFailover', 'test/features/views/picture/steps'],
   'src/features/views/verify': ['test/process/corrupt', 'test/cli/messages'],
   'src/features/waysIn/serve/': [

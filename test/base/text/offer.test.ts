@@ -31,6 +31,11 @@ const withoutWarnings = [
   'features/course/labs/attempt/labAdvisor.ts: await runAll',
   'features/course/labs/attempt/stepTrial.ts',
   'features/course/labs/verdict/callShape.ts',
+  // Names of actions, which nobody reads
+  'features/common/command/arguments/restartCall.ts',
+  'features/course/labs/verdict/matchRuns.ts',
+  // The next line marks it, unless the wait elects no leader.
+  'features/views/changes/pending.ts: const advance',
   // The pages of status and explain
   'features/views/status/draw.ts',
   'features/views/status/compose/adviceText.ts',

@@ -1,6 +1,6 @@
 import { durationPhrase, secondsPhrase } from '../../../base/text/durations';
 import type { Sentence } from '../../../base/text/korean/sentences';
-import { countPhrase, type Phrase } from '../../../base/text/phrase';
+import { countPhrase, offering, type Phrase } from '../../../base/text/phrase';
 import { brokersPhrase } from '../../../sim/story/basicEvents';
 import type { Canvas } from '../../common/command/printing/canvas';
 import { limitedTable, sentenceLines } from './layout';
@@ -59,7 +59,7 @@ export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: b
   const idsOf = (some: readonly Restart[]) => some.map(({ broker }) => broker).join(', ');
   if (waitedFor?.inSyncMs !== undefined)
     yield* sentenceLines(canvas, [
-      'In sync again after {0}: {1}. The restarts begin after {2}, when the cluster has settled.',
+      'In sync again after {0}: {1}. An earlier stop can interrupt more partitions. The restarts begin after {2}.',
       durationPhrase(waitedFor.inSyncMs),
       brokersPhrase(waitedFor.brokers),
       durationPhrase(waitedFor.durationMs),
@@ -101,11 +101,7 @@ export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: b
       'Some replicas are on brokers that are down. Brokers to start before the rolling restart: {0}',
       startFirst.join(', '),
     ]);
-  if (resumeFirst)
-    yield* sentenceLines(canvas, [
-      'Some replicas are on frozen brokers. Before the rolling restart, run: {0}',
-      `kafka-lab fault resume ${resumeFirst.join(' ')}`,
-    ]);
+  if (resumeFirst) yield* sentenceLines(canvas, resumeText(resumeFirst));
   if (hasBetterOrder)
     yield* sentenceLines(canvas, [
       'Lagging brokers should restart earlier. Try: kafka-lab rehearse restart --safe-order',
@@ -143,6 +139,11 @@ export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: b
     ['Below min.insync.replicas'],
   ];
   yield* limitedTable(head, rows, canvas, showAll);
+}
+
+export function resumeText(frozenIds: readonly number[]): Phrase {
+  const command = offering('recovery', `kafka-lab fault resume ${frozenIds.join(' ')}`);
+  return ['Some replicas are on frozen brokers. Before the rolling restart, run: {0}', command];
 }
 
 /** Groups the partitions of a topic that have the same outage. The groups keep the order of the input. */

@@ -7,12 +7,13 @@ import { zooKeeperFailureOf, zooKeeperProblem } from '../../../sim/story/zooKeep
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { CheckFailed, type CliContext, CliRefusal, CliUsageError, causeOf } from '../../common/command/context';
 import { printHintLine } from '../../common/command/hints/hint';
+import { warnOfLoss } from '../../common/command/hints/lossWarning';
 import { localized } from '../../common/command/language';
 import { type Canvas, terminalCanvas } from '../../common/command/printing/canvas';
 import { inEnglish } from '../../common/command/printing/claimData';
 import type { FormatOption } from '../../common/command/printing/output';
 import { fullDisk } from '../../common/obstacles/nodeObstacles';
-import { lossLines, orderLines, restartLines } from './lines';
+import { lossLines, orderLines, restartLines, resumeText } from './lines';
 import type { Outage } from './outages';
 import { countsOf } from './ranking';
 import { type ReassignOptions, reassign } from './reassign';
@@ -99,6 +100,7 @@ export async function rehearseRestart(
   else {
     if (safeOrder) for (const line of orderLines(result, canvas)) context.out(line);
     printResult(context, canvas, options, judgement, restartLines(result, canvas, all));
+    if (result.resumeFirst) warnOfLoss(context, [resumeText(result.resumeFirst)]);
     const { view } = context.open();
     for (const disk of result.startFirst.flatMap((id) => fullDisk(view, view.node(id)!) ?? []))
       printHint(context, ['A start fails now, because {0}.', disk.text]);
