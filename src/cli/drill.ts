@@ -1,13 +1,12 @@
 import { Argument, type Command } from 'commander';
 import type { CliContext } from '../features/common/command/context';
 import type { FormatOption } from '../features/common/command/printing/output';
-import { type FinishOptions, finishDrill } from '../features/course/drills/commands/finish';
+import type { FinishOptions } from '../features/course/drills/commands/finish';
 import { followChosenLanguage, showHint } from '../features/course/drills/commands/hint';
 import { type ListOptions, listCauses, listDrills } from '../features/course/drills/commands/list';
 import { diagnose, makeRequest, showApplications } from '../features/course/drills/commands/requests';
 import { quitDrill, type StartOptions, showDrill, startDrill } from '../features/course/drills/commands/start';
 import { maxLevel } from '../features/course/drills/incident/scenario';
-import { handInDrill } from '../features/course/exams/writeHandIn';
 import type { HandInOptions } from '../features/course/labs/commands/handIn';
 import { formatOption, languageOption, refuseUnknownSubcommand, wholeNumber } from './arguments';
 import { example } from './help';
@@ -84,7 +83,9 @@ export function addDrillCommand(program: Command, context: CliContext): void {
     .option('--give-up', 'finish without a diagnosis')
     .option('--full', 'show the whole debriefing on a terminal, also after the end of the drill')
     .addOption(formatOption())
-    .action((options: FinishOptions) => finishDrill(context, options));
+    .action(async (options: FinishOptions) =>
+      (await import('../features/course/drills/commands/finish')).finishDrill(context, options),
+    );
   add(
     'hand-in',
     'write a file for your trainer: the seed and the commands of your last finished drill',
@@ -92,7 +93,9 @@ export function addDrillCommand(program: Command, context: CliContext): void {
   )
     .option('--name <name>', 'your name; default: a terminal asks once, else your user name')
     .option('--out <file>', 'the file to write; default: a file with your name in this folder')
-    .action((options: HandInOptions) => handInDrill(context, options));
+    .action(async (options: HandInOptions) =>
+      (await import('../features/course/exams/writeHandIn')).handInDrill(context, options),
+    );
   add('quit', 'leave the drill, and return to your own cluster', 'kafka-lab drill quit').action(() =>
     quitDrill(context),
   );

@@ -10,7 +10,6 @@ import {
   startExam,
   switchExamLanguage,
 } from '../features/course/exams/takeExam';
-import { handInExam } from '../features/course/exams/writeHandIn';
 import type { HandInOptions } from '../features/course/labs/commands/handIn';
 import { formatOption, languageOption, refuseUnknownSubcommand } from './arguments';
 import { example } from './help';
@@ -54,5 +53,7 @@ export function addExamCommand(program: Command, context: CliContext): void {
   add('hand-in', 'write a file for your trainer: your answers and commands', 'kafka-lab exam hand-in --name kim')
     .option('--name <name>', 'your name; default: a terminal asks once, else your user name')
     .option('--out <file>', 'the file to write; default: a file with your name in this folder')
-    .action((options: HandInOptions) => handInExam(context, options));
+    .action(async (options: HandInOptions) =>
+      (await import('../features/course/exams/writeHandIn')).handInExam(context, options),
+    );
 }

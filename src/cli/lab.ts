@@ -3,9 +3,6 @@ import { profiles } from '../base/profiles/profiles';
 import { type CliContext, CliUsageError } from '../features/common/command/context';
 import { requireInstalledTool } from '../features/common/command/installedTool';
 import type { FormatOption } from '../features/common/command/printing/output';
-import { drillLinter } from '../features/course/drills/lint/lintDrill';
-import { ReplayGrader } from '../features/course/exams/grading';
-import { examLinter } from '../features/course/exams/lintExam';
 import type { LintOptions } from '../features/course/labs/commands/lint';
 import type { RunOptions } from '../features/course/labs/commands/run';
 import type { RealOptions } from '../features/course/labs/commands/runReal';
@@ -53,6 +50,8 @@ export function addLabCommand(program: Command, context: CliContext): void {
     .action(async (files: readonly string[], options: LintOptions) => {
       const { lint } = await import('../features/course/labs/commands/lint');
       const { exerciseLinter } = await import('../features/course/practice/commands/lint');
+      const { drillLinter } = await import('../features/course/drills/lint/lintDrill');
+      const { examLinter } = await import('../features/course/exams/lintExam');
       return lint(context, files, options, drillLinter, examLinter, exerciseLinter);
     });
   lab
@@ -225,12 +224,9 @@ function addClassCommands(lab: Command, context: CliContext): void {
         'kafka-lab lab report . --out class.csv',
       ),
     )
-    .action(async (files: readonly string[], options) =>
-      (await import('../features/course/labs/report/report')).report(
-        context,
-        files,
-        options,
-        new ReplayGrader(context, options),
-      ),
-    );
+    .action(async (files: readonly string[], options) => {
+      const { report } = await import('../features/course/labs/report/report');
+      const { ReplayGrader } = await import('../features/course/exams/grading');
+      return report(context, files, options, new ReplayGrader(context, options));
+    });
 }

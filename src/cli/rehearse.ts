@@ -1,15 +1,12 @@
 import { type Command, Option } from 'commander';
 import type { ReassignOptions } from '../features/advice/rehearse/reassign';
-import {
-  type LossOptions,
-  type RehearseOptions,
-  rehearseLoss,
-  rehearseReassignment,
-  rehearseRestart,
-} from '../features/advice/rehearse/rehearse';
+import type { LossOptions, RehearseOptions } from '../features/advice/rehearse/rehearse';
 import type { CliContext } from '../features/common/command/context';
 import { formatOption, nodeIds, wholeNumber } from './arguments';
 import { example } from './help';
+
+/** The page loads this code only when a visitor needs it. */
+const loadRehearsals = () => import('../features/advice/rehearse/rehearse');
 
 function requireSafeOption(): Option {
   return new Option('--require-safe', 'print the verdict, and exit with code 1 if it is "not safe" or "unknown"');
@@ -40,7 +37,9 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
     .addOption(requireSafeOption())
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab rehearse lose 3', 'kafka-lab rehearse lose 2 3 --format json'))
-    .action((ids: readonly number[], options: LossOptions) => rehearseLoss(context, ids, options));
+    .action(async (ids: readonly number[], options: LossOptions) =>
+      (await loadRehearsals()).rehearseLoss(context, ids, options),
+    );
   rehearse
     .command('restart')
     .purpose('reads', { on: 'node' })
@@ -58,7 +57,9 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
         'kafka-lab rehearse restart --safe-order',
       ),
     )
-    .action((ids: readonly number[], options: RehearseOptions) => rehearseRestart(context, ids, options));
+    .action(async (ids: readonly number[], options: RehearseOptions) =>
+      (await loadRehearsals()).rehearseRestart(context, ids, options),
+    );
   rehearse
     .command('reassign')
     .purpose('reads')
@@ -70,5 +71,7 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
     .addOption(requireSafeOption())
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab rehearse reassign plan.json --throttle 50000000'))
-    .action((plan: string, options: RehearseOptions & ReassignOptions) => rehearseReassignment(context, plan, options));
+    .action(async (plan: string, options: RehearseOptions & ReassignOptions) =>
+      (await loadRehearsals()).rehearseReassignment(context, plan, options),
+    );
 }
