@@ -71,7 +71,7 @@ test('the test knows every option of kafka-lab that takes a setting or a file', 
     [...text.matchAll(/^ {2}(--[\w-]+) <(?:file|source|\w+=)/gm)].map(([, option]) => `${command} ${option}`),
   );
   const planted = ['init --broker-config', 'init --like', 'broker start --broker-config', 'broker add --properties'];
-  planted.push('tolerance --broker-config', 'tolerance --config');
+  planted.push('broker restart --broker-config', 'tolerance --broker-config', 'tolerance --config');
   // These have no settings, or need a real broker. test/features/otherClusters/compose/init.test.ts plants those of a
   // compose file.
   const others = /--(?:out|svg|html|exam|from)$|^init --(?:command-config|compose)$/;

@@ -197,6 +197,7 @@ export class Planter {
     }
     mayFail(await this.user.run('kafka-lab broker stop 3'));
     await this.run(`kafka-lab broker start 3 ${this.settings('broker start', '--broker-config')}`);
+    await this.run(`kafka-lab broker restart 2 ${this.settings('broker restart', '--broker-config')}`);
     for (const option of ['--broker-config', '--config'])
       await this.run(`kafka-lab tolerance --replication-factor 1 --script stop ${this.settings('tolerance', option)}`);
   }
