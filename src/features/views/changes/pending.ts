@@ -34,7 +34,9 @@ export function pendingFindings(view: ClusterView, clockMode: ClockMode): readon
   const scheduled = timers.find(({ cause }) => cause.rule === 'scheduled');
   const findings = [...(alike.length > 0 ? [awaitedFinding(alike)] : unnoticedFailures(view))];
   if (scheduled?.cause.rule === 'scheduled') {
-    const command = shellText(scheduled.cause.words);
+    const first = shellText(scheduled.cause.words);
+    const furtherCount = view.scheduledActions().filter(({ problem }) => !problem).length - 1;
+    const command: Phrase = furtherCount > 0 ? ['{0}, and {1} more', first, furtherCount] : first;
     findings.push({ text: ['Pending, due in {0}: {1}', durationPhrase(scheduled.atMs - view.nowMs), command] });
   }
   const last = alike.at(-1) ?? scheduled;

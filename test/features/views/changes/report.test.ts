@@ -176,3 +176,9 @@ test('a shutdown is reported as waiting only while it waits', async () => {
   expect(report).toContain('Broker 2 has stopped.');
   expect(report).not.toContain('waits for the controller');
 });
+
+test('a second command with --after is counted among the pending ones', async () => {
+  const { show } = await cluster();
+  await show('broker kill 1 --after 1s');
+  expect(await show('broker start 1 --after 1m')).toContain('kafka-lab broker kill 1 --after 1s, and 1 more\n');
+});
