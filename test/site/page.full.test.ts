@@ -30,8 +30,9 @@ describe.skipIf(!browserPath)('the page', () => {
     const visitor = new Visitor(await browser.open());
     const { guide, terminal, page } = visitor;
     await visitor.playStory();
+    expect(await terminal.text()).not.toMatch(/Let that time pass|Take it back/);
     await visitor.runCommand(guide.locator('.site-command:visible'));
-    await terminal.waitForText(/^paid .* gone$[\s\S]*^paid .* committed$/m);
+    await terminal.waitForText(/ paid .* gone$[\s\S]* paid .* committed$/m);
     await visitor.waitForText(page.locator('.cluster-picture'), 'all is well');
     await visitor.press('Start lab 1');
     await visitor.press('Begin the lab');

@@ -53,7 +53,7 @@ describe.skipIf(!browserPath)('the picture in the site', () => {
     // The dead leader still has its copy.
     const copy = page.locator('[data-replica="orders-0@1"] .tile[data-fate="lost"] > span');
     expect(await copy.evaluate((each) => getComputedStyle(each).textDecorationLine)).toBe('none');
-    await terminal.waitForText(/slow-follower 2\n.*produce orders m3 --acks 1\n[\s\S]*kill 1\n[\s\S]*advance 10s/);
+    await terminal.waitForText(/slow-follower 2\n.*produce orders m3 --acks 1\n.*kill 1\n.*advance 10s/s);
     await page.getByTitle('kafka-lab undo 4').click();
     await page.locator('.site-story-button', { hasText: 'orders paid' }).waitFor();
   });

@@ -125,6 +125,14 @@ export const storyCommands: readonly string[] = [...storySetUp, ...storySteps.fl
   (line) => line.replace(withoutWarnings, ''),
 );
 
+/** The line that a step's button types. */
+export const storyLine = (commands: readonly string[]): string => commands.join(' &&\n');
+
+/** Whether a button has typed several commands. The story tells what they do, at its own pace. */
+export function isStoryLine(line: string): boolean {
+  return storySteps.some(({ commands }) => commands.length > 1 && line === storyLine(commands));
+}
+
 /** The number of commands since the cluster left the story. 0 if it is in the story, never was, or has finished it. */
 export function detourLength(commands: readonly string[]): number {
   const first = commands.findIndex((line, at) => line !== storyCommands[at]);

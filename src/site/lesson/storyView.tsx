@@ -6,7 +6,7 @@ import { waitForLoadedPicture } from '../picture/progress';
 import { activePlace, onCommandEnd, runInTerminal } from '../terminal/page/openTerminals';
 import { Command, Folded, RunButton, StepBar } from './commands';
 import { ContinueCourse } from './course';
-import { type StoryPlace, type StoryStep, storyEnd, storySteps } from './story';
+import { type StoryPlace, type StoryStep, storyEnd, storyLine, storySteps } from './story';
 
 const firstLab = 'kafka-lab lab start 1';
 
@@ -74,7 +74,7 @@ function StepButton({ step, commandsDone, isPlaying }: StepButtonProps) {
     if (isBusy) return;
     setRunning(true);
     await waitForLoadedPicture();
-    runInTerminal(commands.slice(commandsDone).join(' &&\n'));
+    runInTerminal(storyLine(commands.slice(commandsDone)));
   };
   return (
     <button type="button" class="site-story-button" aria-disabled={isBusy} onClick={run}>

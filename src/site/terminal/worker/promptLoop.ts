@@ -1,5 +1,6 @@
 import { translatorFor } from '../../../base/text/language';
 import { cliContext, runAsProgram } from '../../../entry/commands';
+import { inScriptVariable } from '../../../features/common/command/hints/freePlay';
 import { phraseInLesson } from '../../../features/common/command/hints/labAdvice';
 import { shellClocks } from '../../../features/common/command/scripts/shellClock';
 import { shellDisks } from '../../../features/common/command/scripts/shellDisks';
@@ -17,6 +18,7 @@ import { interruptedExitCode, notFoundExitCode } from '../../../host/process/exi
 import { ShellSession } from '../../../host/shell/shellSession';
 import type { Streams } from '../../../host/terminal/streams';
 import { closeSessions } from '../../../storage/sessions/openSessions';
+import { isStoryLine } from '../../lesson/story';
 import { siteVariables } from '../../link/siteVariables';
 import type { TerminalPlace } from '../messages';
 import { CommandHistory } from './commandHistory';
@@ -130,7 +132,12 @@ export class PromptLoop {
       await this.followActivity(streams);
       this.coach.beforeLine(await cliContext([], streams, []));
       const timer = setTimeout(() => link.send({ type: 'commandWaits' }), longCommandMs);
-      await session.run(line, streams).finally(() => clearTimeout(timer));
+      // As a script, it gets no report of each change.
+      if (isStoryLine(line)) session.exportVariable(inScriptVariable, '1');
+      await session.run(line, streams).finally(() => {
+        clearTimeout(timer);
+        if (isStoryLine(line)) session.exportVariable(inScriptVariable, '');
+      });
       if (session.exitCode === notFoundExitCode) await this.printAdvice(line, streams);
       return true;
     });

@@ -4,7 +4,7 @@ import { isReplayed } from '../../../../storage/sessions/openSessions';
 import { currentActivity } from '../../activity/current';
 import { showsHints } from './hint';
 
-/** `kafka-lab shell FILE` sets this variable for its commands. */
+/** `kafka-lab shell FILE` and the page's story set this variable for their commands. */
 export const inScriptVariable = 'KAFKA_LAB_IN_SCRIPT';
 
 /**
