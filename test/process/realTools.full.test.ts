@@ -75,7 +75,7 @@ describe.skipIf(!hasScript)('beside a real Kafka', () => {
       `PATH=${at('apache/bin')}:$PATH kafka-lab shell`,
       [
         ['Start here', 'kafka-lab init --force --seed 1\n'],
-        ['First lab', `${list} </dev/null; trogdor.sh\n`],
+        ['Take the course', `${list} </dev/null; trogdor.sh\n`],
         ['trogdor is not simulated', 'exit\n'],
       ],
       { LC_ALL: 'C' },

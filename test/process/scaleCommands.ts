@@ -92,6 +92,7 @@ const kraft: readonly Step[] = [
   'kafka-lab undo',
   'kafka-lab redo',
   ['kafka-lab broker start 3', 'whole-cluster'],
+  ['kafka-lab broker restart 3', 'whole-cluster'],
   'kafka-lab broker add',
   'kafka-lab broker config 4',
   'kafka-lab broker remove 4',

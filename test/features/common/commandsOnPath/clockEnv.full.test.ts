@@ -13,7 +13,10 @@ const printed = (stdout: string): Answer => ({ stdout, stderr: '', exitCode: 0 }
 
 function run(script: string, shell = 'sh', sandbox = newSandbox()): Answer {
   // At the top level, bash takes a socket as its input for ssh, and reads its start-up files.
-  return sandbox.shell(`SHLVL=2 ${shell} -euc ${shellQuote(script)}`, { TZ: 'America/Lima', TMPDIR: sandbox.folder });
+  return sandbox.shell(`env SHLVL=2 ${shell} -euc ${shellQuote(script)}`, {
+    TZ: 'America/Lima',
+    TMPDIR: sandbox.folder,
+  });
 }
 
 test.each(['sh', 'bash', ...(hasZsh ? ['zsh'] : [])])('%s gets the clock before and after init', (shell) => {
