@@ -34,7 +34,7 @@ export class Reachability {
   whyUnreachable(origin: Origin, broker: ClusterNode): Phrase | undefined {
     if (broker.process !== 'running')
       return [broker.process === 'paused' ? 'its process is frozen' : 'its process is not running'];
-    if (isStillStarting(this.view, broker)) return ['it has not finished its start, so its port is still closed'];
+    if (isStillStarting(this.view, broker)) return ['it is starting'];
     const isOpen =
       typeof origin === 'object' ? isLinked(this.view, origin.id, broker.id) : isOpenToClients(this.view, broker.id);
     return isOpen ? this.wrongAddress(origin, broker) : ['the link is cut'];

@@ -12,7 +12,7 @@ export const addressSentences = {
   'its process is frozen': '프로세스가 일시 정지 상태입니다',
   'its process is not running': '프로세스가 실행 중이 아닙니다',
   'the link is cut': '네트워크 연결이 끊겼습니다',
-  'it has not finished its start, so its port is still closed': '아직 시작을 마치지 않아 포트가 닫혀 있습니다',
+  'it is starting': '아직 시작하는 중입니다',
   'it advertises no address for the listener {0}': '{0} 리스너의 주소를 알리지 않습니다',
   'it advertises {0} for {1}: {2}': '{1} 주소로 {0}{을/를} 알리는데, {2}',
   'this name does not resolve there': '그곳에서는 이 호스트 이름을 찾을 수 없습니다',
