@@ -20,10 +20,12 @@ export function freeRows(context: CliContext): number {
   return context.columns === undefined ? Number.POSITIVE_INFINITY : Math.max(1, screenRows(context) - promptRows);
 }
 
+/** An empty line takes a row too. */
+export const rowsOfLine = (line: string, columns: number): number => Math.ceil(displayWidth(line) / columns) || 1;
+
 /** The rows that a terminal needs for these lines, if it breaks them itself. */
 export function heightOf(lines: readonly string[], columns = Number.POSITIVE_INFINITY): number {
-  const rowsOf = (line: string) => Math.ceil(displayWidth(line) / columns) || 1;
-  return lines.flatMap((line) => line.split('\n')).reduce((sum, line) => sum + rowsOf(line), 0);
+  return lines.flatMap((line) => line.split('\n')).reduce((sum, line) => sum + rowsOfLine(line, columns), 0);
 }
 
 /** Whether `context.out` can print these lines on one screen. */

@@ -5,6 +5,7 @@ import type { Key } from '../../../../host/interfaces/terminal';
 import type { CliContext } from '../../../common/command/context';
 import { canOfferShell } from '../../../common/command/hints/shellOffer';
 import { ownRows } from '../../../common/command/printing/ownText';
+import { rowsOfLine } from '../../../common/command/printing/scrolling';
 
 export interface ScreenSize {
   readonly columns: number;
@@ -13,9 +14,7 @@ export interface ScreenSize {
 
 /** The rows that lines take on a screen. The terminal wraps code that is too wide. */
 export function heightOf(lines: readonly string[], { columns }: Pick<ScreenSize, 'columns'>): number {
-  return lines
-    .flatMap((line) => ownRows(line, columns))
-    .reduce((rows, line) => rows + Math.max(1, Math.ceil(displayWidth(line) / columns)), 0);
+  return lines.flatMap((line) => ownRows(line, columns)).reduce((rows, line) => rows + rowsOfLine(line, columns), 0);
 }
 
 /**
