@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { unlessFailed } from '../../base/unlessFailed';
+import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { succeeds, unlessFailed } from '../../base/unlessFailed';
 
 // The computer's processes: from /proc on Linux, and from `ps` on macOS. Windows lists none.
 
@@ -67,19 +67,26 @@ export function activityOf(listed: ListedProcess): { readonly works: boolean; re
   return { runs, works: [listed, ...threads.flatMap((path) => processAt(path) ?? [])].some(isWorking) };
 }
 
-const hiddenChannel = '0';
-
 /** The function of Linux in which the first thread of a process sleeps. Empty on other systems. */
 export const waitChannelOf = (id: number): string => readProc(`${id}/wchan`);
 
 /**
- * Whether a process waits for a lock or for a fixed time, or may do so. On a busy computer, Linux hides the function
- * for a while after the process has fallen asleep. Some kernels always hide it, also for Node's idle threads.
+ * What a process waits for, if Linux lists it as sleeping. A 'lock' may also be a fixed time.
+ * A sleeping process can still need the 'processor'. A shell is listed as sleeping while it collects its ended child,
+ * and a busy computer can interrupt it there. Linux hides the wait channel of every process in the processor's queue.
  */
-export function mayBeBlocked(id: number): boolean {
-  const channel = waitChannelOf(id);
-  if (channel !== hiddenChannel) return /futex|nanosleep/.test(channel);
-  return threadIdsOf(process.pid).some((thread) => /\D/.test(readProc(`self/task/${thread}/wchan`)));
+export function waitOf({ id, state }: ListedProcess): 'processor' | 'lock' | 'other' {
+  const channel = state === 'S' ? waitChannelOf(id) : '';
+  if (channel === hiddenChannel && showsChannelOf(id)) return 'processor';
+  return /futex|nanosleep/.test(channel) ? 'lock' : 'other';
+}
+
+const hiddenChannel = '0';
+
+/** Some kernels hide all channels, also those of Node's idle threads. All hide the channel and folder of another user. */
+function showsChannelOf(id: number): boolean {
+  const showsOwn = threadIdsOf(process.pid).some((thread) => /\D/.test(readProc(`self/task/${thread}/wchan`)));
+  return showsOwn && succeeds(() => readlinkSync(`/proc/${id}/cwd`));
 }
 
 function processAt(path: string): ListedProcess | undefined {

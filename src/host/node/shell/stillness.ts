@@ -1,4 +1,4 @@
-import { activityOf, type ListedProcess, mayBeBlocked } from '../processList';
+import { activityOf, type ListedProcess, waitOf } from '../processList';
 import { isTool } from './ownCommands';
 
 /** Without a count of their runs, one list of processes can miss the moment between two commands. */
@@ -41,5 +41,8 @@ export class Stillness {
   }
 }
 
-/** One of our commands that blocks, for example on the cluster's lock, goes on by itself. */
-const isHeldUp = (listed: ListedProcess): boolean => mayBeBlocked(listed.id) && isTool(listed);
+/** These processes go on by themselves. One of our commands may block on the cluster's lock, for example. */
+function isHeldUp(listed: ListedProcess): boolean {
+  const wait = waitOf(listed);
+  return wait === 'processor' || (wait === 'lock' && isTool(listed));
+}
