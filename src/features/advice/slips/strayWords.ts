@@ -7,15 +7,19 @@ import { levelOfOption } from './settingPlaces';
 import { type Slip, withGuess } from './slip';
 import { unitNamed } from './units';
 
+/** A shorter number after the colon is that of a partition. */
+const address = /^[\w.-]+:\d{4,5}(?:,|$)/;
+
 /** The options that a word of this form probably lacks. The first row that matches counts. */
 const optionsForValue: readonly (readonly [form: RegExp, ...names: string[]])[] = [
-  [/^[\w.-]+:\d{4,5}(?:,|$)/, 'bootstrap-server', 'broker-list'],
+  [address, 'bootstrap-server', 'broker-list'],
   [/\.json$/, 'reassignment-json-file', 'topics-to-move-json-file', 'path-to-json-file', 'offset-json-file'],
   [/\.properties$/, 'command-config', 'producer.config', 'consumer.config', 'config'],
   [/=/, 'add-config', 'config', 'reader-property', 'formatter-property', 'property'],
   [/^(?:preferred|unclean)$/i, 'election-type'],
   [/^(?:topics|brokers|users|clients|ips|groups|broker-loggers)$/, 'entity-type'],
   [/^\d+(?::\d+)+(?:,|$)/, 'replica-assignment'],
+  [/^[\w.-]+:\d{1,3}(?:[,-]|$)/, 'topic-partitions', 'topic'],
 ];
 
 const listOptions = /^(?:delete-config|(?:broker|topic)-list|bootstrap-server)$/;
@@ -87,7 +91,7 @@ function* restOfValue(call: Call, option: OptionWithValue, stray: Phrase): Itera
 }
 
 function isNextItem(name: string, value: string, word: string): boolean {
-  const formOf = (item: string) => [/^\d/, /:/, /\./].map((part) => part.test(item)).join();
+  const formOf = (item: string) => [/^\d/, /:/, /\./, address].map((part) => part.test(item)).join();
   return listOptions.test(name) && formOf(value) === formOf(word);
 }
 

@@ -49,6 +49,7 @@ test.each(['2.8-zk', '4.3-kraft'])('a slip gets one note in %s, and a right comm
     [`${produce} orders --producer-property ack=all`, 'Did you mean acks?'],
     [`${produce} orders --property parse.key=true`, 'needs a tab'],
     [`${produce} orders --property key.separator=: all`, "Kafka ignores 'all', because it belongs to no option."],
+    [`${topics} localhost:9093 --list`, 'Join the values of --bootstrap-server with commas.'],
     [`${produce} orders --partition 1`, 'key decides'],
     [`${produce} orders2`],
     [`${produce} ordres`, 'so Kafka has created it. Similar: orders.'],
@@ -80,6 +81,8 @@ test('a note ends with a command only if that does what was meant, and works', a
   for (const [line, end] of [
     [`${topics} --delete --topic my-orders`, 'Similar: orders.'],
     [`${topics} --describe --topic my-orders`, `Try: ${topics} --describe --topic orders`],
+    [`kafka-get-offsets ${server} orders:0,orders:1`, `${server} --topic-partitions orders:0,orders:1`],
+    [`kafka-consumer-groups ${server} orders:0 --reset-offsets --to-earliest --group g`, /Try: .* --topic orders:0 /],
     [`${topics} --delet --topic orders`, 'Careful, such a command deletes the whole topic with its records.'],
     [`${topics} —delete --topic orders`, `with its records. Try: ${topics} --delete --topic orders`],
     [`${set} retention.hrs=24`, `Careful, this can remove records. Try: ${set} retention.ms=86400000`],
