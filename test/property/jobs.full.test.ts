@@ -59,8 +59,10 @@ async function run(script: string) {
   return { cluster, stdout };
 }
 
-const check = (numRuns: number, claim) =>
-  fc.assert(fc.asyncProperty(outages, claim), { numRuns: isLong ? 15 * numRuns : numRuns, endOnFailure: true });
+const check = (runs: number, claim, examples = []) => {
+  const numRuns = (isLong ? 15 * runs : runs) + examples.length;
+  return fc.assert(fc.asyncProperty(outages, claim), { numRuns, examples, endOnFailure: true });
+};
 
 test('a job that sleeps and then acts has the effect of --after', { timeout: 1_800_000 }, () =>
   check(12, async (outage) => {
@@ -82,16 +84,25 @@ test('a job that only looks sees each state on time, and changes no result', { t
   }),
 );
 
-test('a link repeats a script with jobs', { timeout: 1_800_000 }, () =>
-  check(4, async (outage) => {
+/** With the rules of an old release, only the clock differs: there, the tool reaches the starting broker earlier. */
+const lateAnswer = {
+  commands: ['broker kill 3', 'broker start 3'],
+  client: 'true',
+  seconds: 17,
+  tools: [`kafka-consumer-groups ${server} --list`],
+};
+
+test('a link repeats a script with jobs', { timeout: 1_800_000 }, () => {
+  const isRepeated = async (outage) => {
     const { cluster } = await run(scriptWith(outage, repairJob(outage), `${outage.client} > client.log 2>&1 &`));
     const [link] = (await cluster.run('kafka-lab share')).stdout.split('\n');
     const other = await newCluster({ throwOnFailure: true });
     await other.run(['kafka-lab', 'open', link, '--yes']);
     for (const command of ['events', 'ledger pay', 'clock show'])
       expect((await other.run(`kafka-lab ${command}`)).stdout).toBe((await cluster.run(`kafka-lab ${command}`)).stdout);
-  }),
-);
+  };
+  return check(4, isRepeated, [[lateAnswer]]);
+});
 
 test('a job has the same effect in all ways to run a script', { timeout: 1_800_000 }, () =>
   check(1, async (outage) => {

@@ -38,37 +38,47 @@ export interface MadeLink {
 
 /**
  * Makes the link of the current cluster, and tests it on a temporary one.
- * @param mayOmitRelease the link names no release, unless that changes its cluster or its history
+ * @param mayOmitRelease the link names no release, unless that changes its cluster, its history or its clock
  * @throws NoLinkPossible, ClusterFileError
  */
 export async function makeClusterLink(context: CliContext, mayOmitRelease: boolean): Promise<MadeLink> {
   const { link, history } = context.withCluster(context.path, readCluster);
   const unnamed = mayOmitRelease ? await testedLink(context, withoutReleases(link)) : undefined;
-  let best = unnamed?.history === history ? unnamed : undefined;
-  // The oldest commands of a cluster may not name their release.
-  for (const assumedRelease of link.steps.every(({ release }) => release) ? [thisRelease] : unnamedReleases) {
-    const steps = link.steps.map(({ release = assumedRelease, ...step }) =>
-      release === thisRelease ? step : { ...step, release },
-    );
-    best ??= await testedLink(context, { ...link, steps });
-  }
-  if (best?.history !== history) best = unnamed ?? best;
-  if (best) return { fragment: best.fragment, notes: notesOf(link, best.history === history) };
+  const hasSameHistory = (tested?: TestedLink): boolean => tested?.history === history;
+  const isExact = (tested?: TestedLink): boolean => hasSameHistory(tested) && tested?.nowMs === link.endMs;
+  const links = [unnamed, isExact(unnamed) ? undefined : await namedLink(context, link)];
+  const best = links.find(isExact) ?? links.find(hasSameHistory) ?? links.find((each) => each !== undefined);
+  if (best) return { fragment: best.fragment, notes: notesOf(link, hasSameHistory(best)) };
   throw new NoLinkPossible([
     'its commands give another cluster when they run again, for example because they ran at the same time',
   ]);
 }
 
+/** A link that gives the sender's cluster. Its history and its clock may still differ. */
+interface TestedLink extends ClusterDigests {
+  readonly fragment: string;
+}
+
+/** The link with the release of each command. Undefined if it gives another cluster. */
+async function namedLink(context: CliContext, link: ClusterLink): Promise<TestedLink | undefined> {
+  // The oldest commands of a cluster may not name their release.
+  for (const assumedRelease of link.steps.every(({ release }) => release) ? [thisRelease] : unnamedReleases) {
+    const steps = link.steps.map(({ release = assumedRelease, ...step }) =>
+      release === thisRelease ? step : { ...step, release },
+    );
+    const tested = await testedLink(context, { ...link, steps });
+    if (tested) return tested;
+  }
+  return undefined;
+}
+
 /** Undefined if the link gives another cluster. */
-async function testedLink(
-  context: CliContext,
-  link: ClusterLink,
-): Promise<{ fragment: string; history: string } | undefined> {
+async function testedLink(context: CliContext, link: ClusterLink): Promise<TestedLink | undefined> {
   // The states of the random generator make a link longer, so it gets them only if it needs them.
   for (const steps of [link.steps.map(({ random: _, ...step }) => step), link.steps]) {
     const fragment = fittingFragment({ ...link, steps });
-    const { check, history } = await digestsOfLink(context, fragment);
-    if (check === link.check) return { fragment, history };
+    const digests = await digestsOfLink(context, fragment);
+    if (digests.check === link.check) return { ...digests, fragment };
   }
   return undefined;
 }

@@ -33,6 +33,7 @@ export interface ClusterDigests {
   /** A short hash of the state, without times: nodes, topics, settings, faults, records, groups and their offsets. */
   readonly check: string;
   readonly history: string;
+  readonly nowMs: number;
 }
 
 /** Reads the whole cluster. */
@@ -45,6 +46,7 @@ export function digestsOf(view: StoredCluster): ClusterDigests {
   return {
     check: shortHash(view.audit.stateDigest() + JSON.stringify(groups), 12),
     history: view.audit.historyDigest(),
+    nowMs: view.nowMs,
   };
 }
 
