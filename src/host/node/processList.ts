@@ -83,7 +83,7 @@ export function waitOf({ id, state }: ListedProcess): 'processor' | 'lock' | 'ot
 
 const hiddenChannel = '0';
 
-/** Some kernels hide all channels, also those of Node's idle threads. All hide the channel and folder of another user. */
+/** Some kernels hide all channels, even of Node's idle threads. All hide another user's channel and folder. */
 function showsChannelOf(id: number): boolean {
   const showsOwn = threadIdsOf(process.pid).some((thread) => /\D/.test(readProc(`self/task/${thread}/wchan`)));
   return showsOwn && succeeds(() => readlinkSync(`/proc/${id}/cwd`));

@@ -35,7 +35,7 @@ test.runIf(showsWaits)('a tool that blocks again and again is never still, also 
 // A child that has listed its files in /proc takes long to collect. Each short sleep of the test interrupts a shell.
 test.runIf(showsWaits)('a shell is not still between two commands, also on a busy computer', () => {
   const script = 'while :; do (: /proc/self/* /proc/self/task/*/*); done';
-  const shells = Array.from({ length: availableParallelism() + 2 }, () => spawn('bash', ['-c', script]));
+  const shells = Array.from({ length: availableParallelism() + 2 }, () => spawn('bash', ['--norc', '-c', script]));
   for (const shell of shells) onTestFinished(() => void shell.kill());
   const looks = Array.from({ length: 1000 }, (_, index) => {
     const { pid } = shells[index % shells.length];
