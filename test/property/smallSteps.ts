@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import { parseFault } from '../../src/sim/model/faults';
+import { isStillStarting } from '../../src/sim/model/linkedNodes';
 import { hasProcess, isBroker, isConsideredAlive, isController } from '../../src/sim/model/liveness';
 import { endFault } from '../../src/sim/operations/repairs';
 import { containsRecord, epochAt } from '../../src/sim/rules/lineage';
@@ -78,9 +79,10 @@ export class SmallSteps {
             .find((ms) => ms > 0 && ms <= 60_000),
           faults: view.faults().map(parseFault),
           controllerId: usesKraft && !view.controller.isAvailable(view) ? undefined : view.activeController().id,
-          leaders: brokers.filter(
-            ({ id, process }) => process === 'running' && view.partitionKnownTo(id, partition)?.leader === id,
-          ),
+          // A producer would wait for the port of a starting broker, and then write to another leader.
+          leaders: brokers
+            .filter((node) => node.process === 'running' && !isStillStarting(view, node))
+            .filter(({ id }) => view.partitionKnownTo(id, partition)?.leader === id),
         };
       }),
     );
