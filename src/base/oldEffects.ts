@@ -153,6 +153,8 @@ export const oldEffects = {
   strayWordsMakeElectionPreferred: '1.11.0',
   /** A KRaft broker answers clients from the start of its process on, before it has registered. */
   startingBrokerAnswers: '1.12.0',
+  /** A leader that is cut off from the controller stops waiting for a follower that the controller has fenced. */
+  cutOffLeaderKnowsNewIsr: '1.12.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

@@ -2,7 +2,7 @@ import { hasOldEffect } from '../../base/oldEffects';
 import { isCatchingUp } from '../model/catchUp';
 import { noLeader, type Partition } from '../model/cluster';
 import { allowedLagMs, minInsyncReplicas } from '../model/effectiveConfig';
-import { knowsEpoch } from '../model/linkedNodes';
+import { hasStaleMetadata, knowsEpoch, reachesController } from '../model/linkedNodes';
 import { isConsideredAlive, isSameIncarnation } from '../model/liveness';
 import { emptyLog, type ReplicaLog } from '../model/log';
 import { isInternalTopic } from '../model/topicNames';
@@ -110,13 +110,26 @@ function isWatermarkHeld(view: ClusterView, partition: Partition): boolean {
   });
 }
 
+/**
+ * The replicas that must have a record before the high watermark passes it. A leader that is cut off from the
+ * controller does not learn that a fenced follower has left the ISR.
+ */
+function awaitedReplicas(view: ClusterView, partition: Partition): readonly number[] {
+  const { leader, leaderEpoch, isr } = partition;
+  const isCutOff = hasStaleMetadata(view, leader) && !reachesController(view, leader);
+  if (!isCutOff || hasOldEffect(view, 'cutOffLeaderKnowsNewIsr')) return isr;
+  const known = view.partitionKnownTo(leader, partition);
+  return known?.leaderEpoch === leaderEpoch ? [...new Set([...isr, ...known.isr])] : isr;
+}
+
 /** Writes the result of one fetch: the follower's new log, and the leader's new high watermark. */
 export function recordFetch(turn: Turn, partition: Partition, follower: ReplicaLog): void {
   const before = turn.replicaLogs(partition);
   const leader = before.get(partition.leader) ?? emptyLog(partition.leader);
   const logs = new Map(before).set(follower.broker, follower);
   if (!isWatermarkHeld(turn, partition)) {
-    logs.set(leader.broker, { ...leader, highWatermark: nextHighWatermark(leader, partition.isr, logs) });
+    const highWatermark = nextHighWatermark(leader, awaitedReplicas(turn, partition), logs);
+    logs.set(leader.broker, { ...leader, highWatermark });
   }
   writeLogs(turn, partition, before, logs);
 }
@@ -184,6 +197,7 @@ export function replicateFrom(
     logs.set(id, followLogStart(newLeaderLog, truncateOnly(newLeaderLog, log), deletedUpTo));
   }
   const isHeld = isWatermarkHeld(turn, partition);
+  const awaited = awaitedReplicas(turn, partition);
   const mustWait = (id: number) =>
     id !== dueFollowerId &&
     (awaitsFirstFetch(partition, logs.get(id)) || throttledFetchRate(turn, partition, id) !== undefined);
@@ -207,7 +221,7 @@ export function replicateFrom(
       if (!sameLog(fetched, follower)) hasChanged = true;
       logs.set(id, fetched);
     }
-    const highWatermark = isHeld ? leader.highWatermark : nextHighWatermark(leader, partition.isr, logs);
+    const highWatermark = isHeld ? leader.highWatermark : nextHighWatermark(leader, awaited, logs);
     if (highWatermark !== leader.highWatermark) hasChanged = true;
     leader = { ...leader, highWatermark };
   }

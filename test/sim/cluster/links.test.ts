@@ -44,6 +44,14 @@ describe.each(testedProfiles)('cut links: %s', (profile) => {
     expect(await isr()).toEqual(['1', '2', '3']);
   });
 
+  if (isKRaft)
+    test('a leader without its controllers still waits for a follower that they have fenced', async () => {
+      const cut = 'kafka-lab fault cut 3 controllers';
+      await console.ok(init, create('3:2:1'), 'kafka-lab fault pause 2', 'kafka-lab clock advance 5s', cut);
+      const producer = 'kafka-verifiable-producer --bootstrap-server localhost:9094 --topic a --max-messages 1';
+      expect(await console.ok(producer)).toContain('"acked":0');
+    });
+
   test('a leader that does not know of its successor accepts writes, and deletes them when it returns', async () => {
     await console.ok(init, create('1:2:3'), `kafka-lab fault cut 1 ${isKRaft ? 'controllers' : 'zookeeper'}`);
     await console.ok('kafka-lab clock advance 30s');
