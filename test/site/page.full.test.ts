@@ -109,11 +109,14 @@ describe.skipIf(!browserPath)('the page', () => {
     const visitor = new Visitor(await browser.open());
     const { terminal, page } = visitor;
     await terminal.run('kafka-lab lab start 45 && kafka-lab lab goto 5');
-    await visitor.waitForText(page.locator('.cluster-picture'), 'a real cluster has none');
     await page.locator('.site-picture-pane').waitFor({ state: 'hidden' });
     await terminal.run('kafka-server-stop --node-id=2; kafka-server-start -daemon broker-2.properties; sleep 60');
     expect(await terminal.run('tail -n 1 logs/broker-2/server.log')).toContain('Invalid value 7d');
     expect(await terminal.run('kafka-server-stop --node-id=3')).toContain('came too early');
+    // A hidden picture reads nothing, and only a narrow window can show it in this lab.
+    await page.setViewportSize({ width: 600, height: 768 });
+    await visitor.press('Picture');
+    await page.locator('.no-cluster', { hasText: 'a real cluster has none' }).waitFor();
   });
 
   test("shows a drill's debriefing and its incident, and lets the user resize the guide", async () => {
