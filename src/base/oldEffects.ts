@@ -155,6 +155,8 @@ export const oldEffects = {
   startingBrokerAnswers: '1.12.0',
   /** A leader that is cut off from the controller stops waiting for a follower that the controller has fenced. */
   cutOffLeaderKnowsNewIsr: '1.12.0',
+  /** A leader that the controller cannot connect to removes only slow followers, and goes on waiting for them. */
+  leaderMissesOwnIsrChanges: '1.12.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

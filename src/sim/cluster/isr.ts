@@ -9,7 +9,7 @@ import { type ClusterNode, noLeader, type Partition } from '../model/cluster';
 import { allowedLagMs } from '../model/effectiveConfig';
 import type { Election } from '../model/elections';
 import { knowsEpoch, unlinkedSinceMs } from '../model/linkedNodes';
-import { isHeartbeating, linkedBrokerIds } from '../model/liveness';
+import { heardBrokerIds, isHeartbeating } from '../model/liveness';
 import { emptyLog } from '../model/log';
 import type { ClusterView, Turn } from '../model/turn';
 import { stalledSinceMs } from '../model/wrongAddresses';
@@ -23,14 +23,14 @@ import { commonEndOffset } from '../rules/lineage';
  */
 export function joinIsrs(turn: Turn, brokerId: number, only?: readonly Partition[]): void {
   const writeIsr = turn.controller.partitions.isrWriter(turn);
-  const connectedBrokers = linkedBrokerIds(turn);
+  const connectedBrokers = heardBrokerIds(turn);
   for (const pageOfPartitions of only ? [only] : turn.partitionsOnBroker(brokerId, 'out-of-sync')) {
     for (const partition of pageOfPartitions) {
       if (partition.leader === noLeader || partition.leader === brokerId || !connectedBrokers.has(partition.leader))
         continue;
       const isInFailedDir = turn.isOffline(partition, brokerId);
       if (isInFailedDir) continue;
-      if (!isCaughtUp(turn, partition, brokerId)) continue;
+      if (!knowsEpoch(turn, partition, partition.leader) || !isCaughtUp(turn, partition, brokerId)) continue;
       writeIsr(partition, isrInLeaderSetOrder([...partition.isr, brokerId], turn.profile.isrOrder));
     }
   }
@@ -75,7 +75,7 @@ function overduePartitions(view: ClusterView, brokerId: number): readonly Partit
 function partitionsMissedBy(view: ClusterView, brokerId: number): readonly Partition[] {
   const follower = view.node(brokerId)!;
   const isDue = (leaderId: number): boolean => shrinkCheckMs(view, follower, leaderId, view.nowMs) === view.nowMs;
-  const dueLeaders = new Set([...linkedBrokerIds(view)].filter(isDue));
+  const dueLeaders = new Set([...heardBrokerIds(view)].filter(isDue));
   const lackingRecords = view.partitionsWithLogsOn(brokerId).filter((partition) => {
     if (!isInSyncFollower(partition, brokerId) || !dueLeaders.has(partition.leader)) return false;
     const logs = view.replicaLogs(partition);
@@ -86,7 +86,8 @@ function partitionsMissedBy(view: ClusterView, brokerId: number): readonly Parti
     dueLeaders.has(leader) &&
     outOfSyncFromMs({ reason: 'never-fetched', electedMs }, allowedLagMs(view, leader)) <= view.nowMs;
   const neverFetched = electedPartitions(view, brokerId, silentSinceMs + 1, isOverdue);
-  return [...lackingRecords, ...neverFetched.map(([partition]) => partition)];
+  const missed = [...lackingRecords, ...neverFetched.map(([partition]) => partition)];
+  return missed.filter((partition) => knowsEpoch(view, partition, partition.leader));
 }
 
 /** The partitions in which a running follower has lagged for too long. */
@@ -103,7 +104,7 @@ export interface IsrCheck {
 
 /** The next check at which a leader may remove a follower that has stopped fetching. Undefined if no leader can. */
 export function nextShrink(view: ClusterView, follower: ClusterNode): IsrCheck | undefined {
-  const leaderIds = [...linkedBrokerIds(view)];
+  const leaderIds = [...heardBrokerIds(view)];
   return earliestCheck(
     leaderIds.map((leaderId) => ({ leaderId, atMs: shrinkCheckMs(view, follower, leaderId, view.nowMs + 1) })),
   );

@@ -2,7 +2,7 @@ import { hasOldEffect } from '../../base/oldEffects';
 import { isCatchingUp } from '../model/catchUp';
 import { noLeader, type Partition } from '../model/cluster';
 import { allowedLagMs, minInsyncReplicas } from '../model/effectiveConfig';
-import { hasStaleMetadata, knowsEpoch, reachesController } from '../model/linkedNodes';
+import { asKnownToLeader, knowsEpoch } from '../model/linkedNodes';
 import { isConsideredAlive, isSameIncarnation } from '../model/liveness';
 import { emptyLog, type ReplicaLog } from '../model/log';
 import { isInternalTopic } from '../model/topicNames';
@@ -102,24 +102,18 @@ export function isStepwise(view: ClusterView, partition: Pick<Partition, 'topic'
   return view.faultSinceMs('stepwise', '') !== undefined && !isInternalTopic(partition.topic);
 }
 
-function isWatermarkHeld(view: ClusterView, partition: Partition): boolean {
-  return isHighWatermarkHeld(partition, {
+/**
+ * The replicas that must have a record before the high watermark passes it. Undefined if the high watermark must stay
+ * where it is.
+ */
+function awaitedReplicas(view: ClusterView, partition: Partition): readonly number[] | undefined {
+  const known = hasOldEffect(view, 'cutOffLeaderKnowsNewIsr') ? partition : asKnownToLeader(view, partition);
+  const isHeld = isHighWatermarkHeld(known, {
     minIsr: effectiveMinIsr(view, partition),
     strictMinIsr: view.profile.strictMinIsr,
     sharesEpoch: (id) => knowsEpoch(view, partition, id),
   });
-}
-
-/**
- * The replicas that must have a record before the high watermark passes it. A leader that is cut off from the
- * controller does not learn that a fenced follower has left the ISR.
- */
-function awaitedReplicas(view: ClusterView, partition: Partition): readonly number[] {
-  const { leader, leaderEpoch, isr } = partition;
-  const isCutOff = hasStaleMetadata(view, leader) && !reachesController(view, leader);
-  if (!isCutOff || hasOldEffect(view, 'cutOffLeaderKnowsNewIsr')) return isr;
-  const known = view.partitionKnownTo(leader, partition);
-  return known?.leaderEpoch === leaderEpoch ? [...new Set([...isr, ...known.isr])] : isr;
+  return isHeld ? undefined : known.isr;
 }
 
 /** Writes the result of one fetch: the follower's new log, and the leader's new high watermark. */
@@ -127,10 +121,8 @@ export function recordFetch(turn: Turn, partition: Partition, follower: ReplicaL
   const before = turn.replicaLogs(partition);
   const leader = before.get(partition.leader) ?? emptyLog(partition.leader);
   const logs = new Map(before).set(follower.broker, follower);
-  if (!isWatermarkHeld(turn, partition)) {
-    const highWatermark = nextHighWatermark(leader, awaitedReplicas(turn, partition), logs);
-    logs.set(leader.broker, { ...leader, highWatermark });
-  }
+  const awaited = awaitedReplicas(turn, partition);
+  if (awaited) logs.set(leader.broker, { ...leader, highWatermark: nextHighWatermark(leader, awaited, logs) });
   writeLogs(turn, partition, before, logs);
 }
 
@@ -196,7 +188,6 @@ export function replicateFrom(
     const deletedUpTo = firstSegmentBase(turn, partition, newLeaderLog);
     logs.set(id, followLogStart(newLeaderLog, truncateOnly(newLeaderLog, log), deletedUpTo));
   }
-  const isHeld = isWatermarkHeld(turn, partition);
   const awaited = awaitedReplicas(turn, partition);
   const mustWait = (id: number) =>
     id !== dueFollowerId &&
@@ -221,7 +212,7 @@ export function replicateFrom(
       if (!sameLog(fetched, follower)) hasChanged = true;
       logs.set(id, fetched);
     }
-    const highWatermark = isHeld ? leader.highWatermark : nextHighWatermark(leader, awaited, logs);
+    const highWatermark = awaited ? nextHighWatermark(leader, awaited, logs) : leader.highWatermark;
     if (highWatermark !== leader.highWatermark) hasChanged = true;
     leader = { ...leader, highWatermark };
   }

@@ -73,15 +73,33 @@ export function hasStaleMetadata(view: ClusterView, nodeId: number): boolean {
   return view.cuts().length > 0 && view.node(nodeId)?.metadataCutSinceMs !== undefined;
 }
 
-/**
- * The partitions of a topic as a node knows them. The node may have missed the latest elections. In the result, lists
- * of brokers are texts such as "1,2,3".
- */
+/** A leader that is cut off from the controller does not learn that a fenced follower has left the ISR. */
+export function asKnownToLeader(view: ClusterView, partition: Partition): Partition {
+  const known = view.partitionKnownTo(partition.leader, partition);
+  return known?.leaderEpoch === partition.leaderEpoch ? known : partition;
+}
+
+/** The partitions of a topic as a node knows them. The node may have missed the latest elections. */
 export function partitionsKnownTo(view: ClusterView, nodeId: number, topic: Topic): readonly PartitionTexts[] {
+  return partitionTextsOf(view, nodeId, topic, (current) => view.partitionKnownTo(nodeId, current));
+}
+
+/** Like `partitionsKnownTo`, as the node tells them to clients. */
+export function partitionsInMetadataOf(view: ClusterView, nodeId: number, topic: Topic): readonly PartitionTexts[] {
+  return partitionTextsOf(view, nodeId, topic, (current) => view.partitionInMetadataOf(nodeId, current));
+}
+
+/** In the result, lists of brokers are texts such as "1,2,3". */
+function partitionTextsOf(
+  view: ClusterView,
+  nodeId: number,
+  topic: Topic,
+  knownState: (current: Partition) => Partition | undefined,
+): readonly PartitionTexts[] {
   const texts = view.partitionTexts(topic);
   if (!hasStaleMetadata(view, nodeId)) return texts;
   return view.partitions(topic).flatMap((current, index) => {
-    const known = view.partitionKnownTo(nodeId, current);
+    const known = knownState(current);
     if (!known) return [];
     const { leader, leaderEpoch, replicas, isr, addingReplicas } = known;
     const lists = { replicas: replicas.join(), isr: isr.join(), adding: addingReplicas.join() };
@@ -90,5 +108,5 @@ export function partitionsKnownTo(view: ClusterView, nodeId: number, topic: Topi
 }
 
 export function knowsTopic(view: ClusterView, nodeId: number, topic: Topic): boolean {
-  return !hasStaleMetadata(view, nodeId) || partitionsKnownTo(view, nodeId, topic).length > 0;
+  return !hasStaleMetadata(view, nodeId) || partitionsInMetadataOf(view, nodeId, topic).length > 0;
 }

@@ -1,3 +1,4 @@
+import { hasOldEffect } from '../../base/oldEffects';
 import { type ClusterNode, noLeader } from './cluster';
 import type { ClusterView, Turn } from './turn';
 
@@ -59,9 +60,18 @@ export function registeredBrokerIds(view: ClusterView): Set<number> {
   return brokerIdsWhere(view, (node) => node.registered);
 }
 
+function isHeardByController(node: ClusterNode): boolean {
+  return isConsideredAlive(node) && isSameIncarnation(node) && node.controllerCutSinceMs === undefined;
+}
+
 function isLinkedToController(node: ClusterNode): boolean {
-  const hasLinks = node.controllerCutSinceMs === undefined && node.metadataCutSinceMs === undefined;
-  return isConsideredAlive(node) && isSameIncarnation(node) && hasLinks;
+  return isHeardByController(node) && node.metadataCutSinceMs === undefined;
+}
+
+/** Live brokers whose process runs and whose requests reach the active controller. They can change an ISR. */
+export function heardBrokerIds(view: ClusterView): Set<number> {
+  if (hasOldEffect(view, 'leaderMissesOwnIsrChanges')) return linkedBrokerIds(view);
+  return brokerIdsWhere(view, isHeardByController);
 }
 
 /** Live brokers whose process runs and whose links to the active controller work in both directions. */

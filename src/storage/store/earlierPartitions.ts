@@ -6,6 +6,9 @@ import type { Statements } from './connection';
 export class EarlierPartitions {
   /** A cache. The key is the topic id, the time and the offset. */
   private readonly topics = new Map<string, ReadonlyMap<number, Partial<Partition>>>();
+  /** A cache of the history before `unreadOffset`. The key is the topic id, the partition and the leader epoch. */
+  private readonly lastIsrs = new Map<string, readonly number[]>();
+  private unreadOffset = 0;
 
   constructor(
     private readonly file: Statements,
@@ -15,6 +18,8 @@ export class EarlierPartitions {
 
   clearCache(): void {
     this.topics.clear();
+    this.lastIsrs.clear();
+    this.unreadOffset = 0;
   }
 
   /**
@@ -25,6 +30,21 @@ export class EarlierPartitions {
   partition(current: Partition, timeMs: number, endOffset = Number.MAX_SAFE_INTEGER): Partition | undefined {
     const earlier = this.earlierFieldsByPartition(current.topicId, timeMs, endOffset).get(current.partition);
     return earlier && { ...current, ...earlier };
+  }
+
+  /** The last ISR of a leader epoch. Undefined if the ISR has not changed in that epoch. */
+  lastIsr(current: Partition, leaderEpoch: number): readonly number[] | undefined {
+    if (leaderEpoch === current.leaderEpoch) return current.isr;
+    this.flush();
+    const rows = this.file.sql(
+      `SELECT data FROM record WHERE type = 'PartitionChangeRecord' AND offset >= ? ORDER BY offset`,
+    );
+    for (const data of rows.pluck().all(this.unreadOffset) as string[]) {
+      const { topicId, partitionId, leaderEpoch: epoch, isr } = JSON.parse(data) as PartitionChangeRecord;
+      if (isr) this.lastIsrs.set(`${topicId} ${partitionId} ${epoch}`, isr);
+    }
+    this.unreadOffset = this.file.sql('SELECT max(offset) + 1 FROM record').pluck().get() as number;
+    return this.lastIsrs.get(`${current.topicId} ${current.partition} ${leaderEpoch}`);
   }
 
   private earlierFieldsByPartition(

@@ -137,8 +137,16 @@ export class StateView extends LogsView implements ClusterView {
     return this.cache.zooKeeper.lostMs;
   }
 
-  /** A partition as a broker knows it. A broker that is cut off from the controller knows only an earlier state. */
   partitionKnownTo(brokerId: number, partition: Partition): Partition | undefined {
+    const known = this.partitionInMetadataOf(brokerId, partition);
+    if (known === partition || known?.leader !== brokerId) return known;
+    // A leader whose requests still reach the controller changes its ISR, and learns the result from the answer.
+    const { controllerCutSinceMs = Infinity, metadataCutSinceMs } = this.node(brokerId)!;
+    if (controllerCutSinceMs <= metadataCutSinceMs! || hasOldEffect(this, 'leaderMissesOwnIsrChanges')) return known;
+    return { ...known, isr: this.earlierPartitions.lastIsr(partition, known.leaderEpoch) ?? known.isr };
+  }
+
+  partitionInMetadataOf(brokerId: number, partition: Partition): Partition | undefined {
     const broker = this.cuts().length === 0 ? undefined : this.node(brokerId);
     if (broker?.metadataCutSinceMs === undefined) return partition;
     const known = this.earlierPartitions.partition(partition, broker.metadataCutSinceMs, broker.firstMissedOffset);

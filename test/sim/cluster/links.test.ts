@@ -52,6 +52,19 @@ describe.each(testedProfiles)('cut links: %s', (profile) => {
       expect(await console.ok(producer)).toContain('"acked":0');
     });
 
+  if (!isKRaft)
+    test('a leader that does not hear the controller knows whom it has added to the ISR', async () => {
+      await console.ok(init, create('3:2'), 'kafka-lab fault slow-follower 2');
+      await console.run(...write(9094, 'x', '1'));
+      await console.ok('kafka-lab clock advance 1m', 'kafka-lab fault cut 1 3 --outgoing');
+      await console.ok('kafka-lab clock advance 1s', 'kafka-lab fault clear 2', 'kafka-lab clock advance 5s');
+      expect(await isr()).toEqual(['3']);
+      const producer = 'kafka-verifiable-producer --bootstrap-server localhost:9094 --topic a --max-messages 1';
+      // The controller removes broker 2 in a new leader epoch, of which the leader does not hear.
+      await console.ok('kafka-lab broker stop 2');
+      expect(await console.ok(producer)).toContain('"acked":0');
+    });
+
   test('a leader that does not know of its successor accepts writes, and deletes them when it returns', async () => {
     await console.ok(init, create('1:2:3'), `kafka-lab fault cut 1 ${isKRaft ? 'controllers' : 'zookeeper'}`);
     await console.ok('kafka-lab clock advance 30s');

@@ -3,7 +3,7 @@ import { maxMessageBytes } from '../../../sim/log/append';
 import { effectiveMinIsr, hasActiveLeader, isFetchingFrom } from '../../../sim/log/replication';
 import type { Partition } from '../../../sim/model/cluster';
 import { allowedLagMs } from '../../../sim/model/effectiveConfig';
-import { roundTripMs } from '../../../sim/model/linkedNodes';
+import { asKnownToLeader, roundTripMs } from '../../../sim/model/linkedNodes';
 import type { ClusterView } from '../../../sim/model/turn';
 
 /** Whether a write with acks=all is confirmed without a change of the ISR. */
@@ -21,16 +21,9 @@ export function unmeetableSizeLimit(view: ClusterView, partition: Partition): nu
   return limit < smallestBatchBytes ? limit : undefined;
 }
 
-/** A leader that is cut off from the controller still waits for a follower that the controller has removed. */
-export function asKnownToLeader(view: ClusterView, partition: Partition): Partition {
-  const known = view.partitionKnownTo(partition.leader, partition);
-  const isOlder = known !== partition && known?.leaderEpoch === partition.leaderEpoch;
-  return isOlder && !hasOldEffect(view, 'checksUseControllersIsr') ? known : partition;
-}
-
 /** The followers in the leader's ISR that do not fetch, or whose link is too slow for them to stay there. */
 export function hangingFollowers(view: ClusterView, partition: Partition): readonly number[] {
-  const { leader, isr } = asKnownToLeader(view, partition);
+  const { leader, isr } = hasOldEffect(view, 'checksUseControllersIsr') ? partition : asKnownToLeader(view, partition);
   const isTooSlow = (id: number) =>
     view.delays().length > 0 && roundTripMs(view, id, leader) > allowedLagMs(view, leader);
   return isr.filter((id) => id !== leader && (!isFetchingFrom(view, partition, id) || isTooSlow(id)));

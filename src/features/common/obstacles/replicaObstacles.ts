@@ -8,7 +8,7 @@ import { catchUpStartMs, isCatchingUp } from '../../../sim/model/catchUp';
 import type { Partition } from '../../../sim/model/cluster';
 import { allowedLagMs } from '../../../sim/model/effectiveConfig';
 import { knowsEpoch, roundTripMs, unlinkedSinceMs } from '../../../sim/model/linkedNodes';
-import { servingBrokerIds } from '../../../sim/model/liveness';
+import { heardBrokerIds } from '../../../sim/model/liveness';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../sim/model/turn';
 import { reachesBroker, stalledSinceMs } from '../../../sim/model/wrongAddresses';
@@ -78,7 +78,7 @@ function unreachableLeader(view: ClusterView, { leader }: Partition, id: number)
 }
 
 function unreachableController(view: ClusterView, { leader }: Partition, id: number): Obstacle | undefined {
-  if (view.controller.isAvailable(view) && servingBrokerIds(view).has(leader)) return undefined;
+  if (view.controller.isAvailable(view) && heardBrokerIds(view).has(leader)) return undefined;
   const text: Phrase = ['the leader cannot add broker {0} to the ISR, because it reaches no active controller', id];
   return { kind: 'no-controller', nodes: [id, leader], text };
 }

@@ -5,7 +5,7 @@ import type {
   DescribeTopicPartitionsResponseTopic,
 } from '../../../base/protocol/messages/metadata';
 import { noLeader } from '../../model/cluster';
-import { partitionsKnownTo } from '../../model/linkedNodes';
+import { partitionsInMetadataOf } from '../../model/linkedNodes';
 import { isInternalTopic, unknownTopicError } from '../../model/topicNames';
 import type { ClusterView } from '../../model/turn';
 import { brokersWithoutListener } from '../advertisedBrokers';
@@ -79,7 +79,7 @@ function* describe(
   for (const name of names) {
     const topic = view.topic(name);
     const hiddenPartitions = topic && notYetSentToBrokers.get(topic.topicId);
-    const partitions = !topic || topic.deleting ? [] : partitionsKnownTo(view, connection.nodeId, topic);
+    const partitions = !topic || topic.deleting ? [] : partitionsInMetadataOf(view, connection.nodeId, topic);
     const knownPartitions = hiddenPartitions
       ? partitions.filter(({ partition }) => !hiddenPartitions.has(partition))
       : partitions;

@@ -6,7 +6,7 @@ import type {
 } from '../../../base/protocol/messages/metadata';
 import { createTopicOnDemand } from '../../coordinators/internalTopics';
 import { noLeader, type Topic } from '../../model/cluster';
-import { hasStaleMetadata, knowsTopic, partitionsKnownTo } from '../../model/linkedNodes';
+import { hasStaleMetadata, knowsTopic, partitionsInMetadataOf } from '../../model/linkedNodes';
 import { isBroker, isConsideredAlive } from '../../model/liveness';
 import { isInternalTopic, unknownTopicError } from '../../model/topicNames';
 import type { ClusterView, Turn } from '../../model/turn';
@@ -90,7 +90,7 @@ function describe(
     topicId: topic.topicId,
     isInternal: isInternalTopic(topic.name),
     get partitions() {
-      return partitionsKnownTo(view, nodeId, topic).map(({ partition, leader, leaderEpoch, replicas, isr }) => ({
+      return partitionsInMetadataOf(view, nodeId, topic).map(({ partition, leader, leaderEpoch, replicas, isr }) => ({
         errorCode: leader === noLeader ? ('LEADER_NOT_AVAILABLE' as const) : ('NONE' as const),
         partitionIndex: partition,
         leaderId: leader,

@@ -6,13 +6,13 @@ import { effectiveMinIsr } from '../../../../sim/log/replication';
 import type { Partition } from '../../../../sim/model/cluster';
 import { minInsyncReplicas } from '../../../../sim/model/effectiveConfig';
 import { findPartition } from '../../../../sim/model/findPartition';
-import { roundTripMs } from '../../../../sim/model/linkedNodes';
+import { asKnownToLeader, roundTripMs } from '../../../../sim/model/linkedNodes';
 import { cutSinceMs, type LinkEnd } from '../../../../sim/model/links';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../../sim/model/turn';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { smallestBatch } from '../../../common/command/cluster/smallestBatch';
-import { asKnownToLeader, hangingFollowers, unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
+import { hangingFollowers, unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
 import { trialCause, type Words } from '../diagnosis/trials';
 import { diskRepair } from '../repairs/repairs';
 
