@@ -4,6 +4,7 @@ import type { Phrase } from '../../base/text/phrase';
 import type { Partition, Topic } from './cluster';
 import type { HistoryEntry } from './history';
 import type { StoredBatch } from './log';
+import type { LossesByEpoch } from './lossesByEpoch';
 import type { RecordCause, RefusedWriteRecord, RetryEffect } from './records';
 
 /**
@@ -138,6 +139,8 @@ export interface Ledger {
    * @param isCounted selects topics by name. The default leaves out Kafka's own
    */
   lostCounts(isCounted?: (topic: string) => boolean): ReadonlyMap<string, number>;
+  /** Like `lostCounts`, for a comparison of two states with `addedLosses`. */
+  lossesByEpoch(isCounted?: (topic: string) => boolean): LossesByEpoch;
   /** Why the leader lacks the record that was written at this offset. The `leaderEpoch` -1 means any epoch. */
   lossAt(
     partition: Partition,

@@ -11,6 +11,7 @@ import {
   type LossEvent,
 } from '../../sim/model/ledger';
 import type { ReplicaLog } from '../../sim/model/log';
+import type { LossesByEpoch } from '../../sim/model/lossesByEpoch';
 import { isInternalTopic } from '../../sim/model/topicNames';
 import { fateOf } from '../../sim/rules/fate';
 import { epochRanges } from '../../sim/rules/lineage';
@@ -35,36 +36,39 @@ const placeColumns =
   'partition, record, leader_epoch AS leaderEpoch, base_offset AS baseOffset, last_offset AS lastOffset';
 
 /**
- * For each partition, the number of records with the fate 'lost'. The map's keys are "<topic key>-<partition>", where
- * the topic key is the topic's numeric id in the SQLite tables. Without a loss, the function reads no batch of records.
+ * Counts the records with the fate 'lost'. A topic's key is its numeric id in the SQLite tables. Without a loss, the
+ * function reads no batch of records.
  * @param isCounted selects topics by name
  */
 export function lostRecords(
   view: StateView,
   pastOf: (topic: Topic) => TopicPast,
   isCounted = (name: string): boolean => !isInternalTopic(name),
-): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>();
+): LossesByEpoch {
+  const counts = new Map<string, ReadonlyMap<number, number>>();
   const pasts = new Map<number, TopicPast>();
   const rows = view.sql('SELECT DISTINCT topic, partition FROM acknowledged').all();
   for (const { topic: topicKey, partition: partitionId } of rows as { topic: number; partition: number }[]) {
     const topic = view.topicByKey(topicKey);
     const partition = isCounted(topic.name) ? view.partition(topic, partitionId) : undefined;
     if (!pasts.has(topicKey)) pasts.set(topicKey, pastOf(topic));
-    const count = partition ? countLostRecords(view, partition, pasts.get(topicKey)!) : 0;
-    if (count > 0) counts.set(`${topicKey}-${partitionId}`, count);
+    const byEpoch = partition && countLostRecords(view, partition, pasts.get(topicKey)!);
+    if (byEpoch?.size) counts.set(`${topicKey}-${partitionId}`, byEpoch);
   }
   return counts;
 }
 
-function countLostRecords(view: StateView, partition: Partition, past: TopicPast): number {
+function countLostRecords(view: StateView, partition: Partition, past: TopicPast): ReadonlyMap<number, number> {
   const logs = new DecidingLogs(view, partition, past);
-  let count = 0;
+  const byEpoch = new Map<number, number>();
+  const add = ({ leaderEpoch }: Pick<LedgerBatch, 'leaderEpoch'>, count: number): void => {
+    if (count > 0) byEpoch.set(leaderEpoch, (byEpoch.get(leaderEpoch) ?? 0) + count);
+  };
   // The records of such a transaction are in no gap.
   if (new TransactionEnds(view, partition).hasLostCommit(logs.undisputed)) {
     for (const { batch, fate } of recordFates(view, view.topicByKey(partition.topicKey), past))
-      if (fate === 'lost' && batch.partition === partition.partition) count++;
-    return count;
+      if (fate === 'lost' && batch.partition === partition.partition) add(batch, 1);
+    return byEpoch;
   }
   const batchesInGap = view.sql(
     `SELECT ${placeColumns} FROM batch JOIN acknowledged USING (topic, partition, leader_epoch, base_offset)
@@ -82,9 +86,9 @@ function countLostRecords(view: StateView, partition: Partition, past: TopicPast
     );
     for (const batch of rows as MissingBatch[])
       if (!logs.logOf(batch))
-        count += lostCount(view, partition.topicKey, { ...batch, isAcknowledged: true }, past.removals());
+        add(batch, lostCount(view, partition.topicKey, { ...batch, isAcknowledged: true }, past.removals()));
   }
-  return count;
+  return byEpoch;
 }
 
 /** The number of lost records in a batch that no possible leader has. */

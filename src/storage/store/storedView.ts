@@ -2,6 +2,7 @@ import type { Topic } from '../../sim/model/cluster';
 import type { Events } from '../../sim/model/event';
 import type { History } from '../../sim/model/history';
 import type { Ledger } from '../../sim/model/ledger';
+import { addedLosses } from '../../sim/model/lossesByEpoch';
 import type { Audit, PastCluster, StoredCluster, TopicOutline } from '../../sim/model/storedCluster';
 import { acknowledgementsSince } from './acknowledgements';
 import { batchDamage } from './batchDamage';
@@ -68,7 +69,8 @@ export class StoredView extends StateView implements StoredCluster {
       recordFates(this, topic, this.pastOf(topic), undefined, countCommitted),
     refusedWrites: (topic) => refusedWrites(this, topic),
     retryEffects: (topic) => retryEffects(this, topic),
-    lostCounts: (isCounted) => lostRecords(this, this.pastOf, isCounted),
+    lostCounts: (isCounted) => addedLosses(new Map(), lostRecords(this, this.pastOf, isCounted)),
+    lossesByEpoch: (isCounted) => lostRecords(this, this.pastOf, isCounted),
     lossAt: (partition, ...place) =>
       lossAt(this, this.pastOf(this.topicByKey(partition.topicKey)), partition, ...place),
     expiryTombstones: () => expiryTombstones(this),

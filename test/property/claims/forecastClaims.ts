@@ -7,8 +7,20 @@ import { type Hearing, type PartitionHearing, runRepair } from './hearing';
 import { servers } from './layouts';
 import { type Probe, sorted } from './probe';
 
-const lostCount = (cluster: Probe) =>
-  cluster.read((view) => [...view.ledger.lostCounts(() => true).values()].reduce((sum, count) => sum + count, 0));
+const lostRecordsOf = (cluster: Probe) =>
+  cluster.read((view) =>
+    view
+      .topics()
+      .flatMap((topic) => [...view.ledger.notableFates(topic)])
+      .filter(({ fate }) => fate === 'lost')
+      .map(({ batch, record }) => `${batch.record} ${record.offset}`),
+  );
+
+/** It compares the records and not their number, because an election can also bring lost records back. */
+function hasNewLoss(before: Probe, after: Probe): boolean {
+  const earlier = new Set(lostRecordsOf(before));
+  return lostRecordsOf(after).some((each) => !earlier.has(each));
+}
 
 export async function judgeClusterPage(hearing: PartitionHearing): Promise<void> {
   const page = hearing.watch('explain', await hearing.cluster.json('explain'));
@@ -49,7 +61,7 @@ async function judgeLossWarnings(hearing: Hearing, diagnoses: readonly Diagnosis
     await cluster.withCopy(async (copy) => {
       await runRepair(hearing, copy, commands);
       copy.wait();
-      const loses = lostCount(copy) > lostCount(cluster);
+      const loses = hasNewLoss(cluster, copy);
       expect('a fix can lose records only if it does', loses === isWarned, { commands, isWarned });
     });
   }
@@ -120,7 +132,7 @@ export async function judgeRehearsal({ cluster, status, expect, skip, watch }: H
     if (!copy.exists) return skip('a deletion has ended after the repair');
     const hasOne = copy.read((view) => view.controller.isAvailable(view));
     expect('a rehearsal says whether a controller remains', hasController === hasOne, claim);
-    expect('a rehearsal names its lost records', lostRecords > 0 || lostCount(copy) === lostCount(cluster), claim);
+    expect('a rehearsal names its lost records', lostRecords > 0 || !hasNewLoss(cluster, copy), claim);
     const counted = offline + belowMinIsr + waiting + interrupted;
     if (outage?.withoutLeaderMs)
       expect('a partition is interrupted only temporarily', copy.state().answers && counted > 0, outage);

@@ -5,6 +5,7 @@ import { noLeader, type Topic } from '../../../sim/model/cluster';
 import type { HistoryEntry } from '../../../sim/model/history';
 import { isOpenToClients } from '../../../sim/model/linkedNodes';
 import { isBroker, isConsideredAlive } from '../../../sim/model/liveness';
+import { addedLosses, type LossesByEpoch } from '../../../sim/model/lossesByEpoch';
 import type { PartitionChangeRecord } from '../../../sim/model/records';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { WriteTarget } from './testWrites';
@@ -101,14 +102,14 @@ export class OutageTracker {
   private readonly deadIds = new Set<number>();
   /** Partitions that changed since the last call of `outagesSinceLastCall`. Only these are checked. */
   private readonly changedPartitions = new Set<TrackedPartition>();
-  /** The numbers of lost records at the last check, by "<topic's key in the file>-<partition>". */
-  private lostBefore: ReadonlyMap<string, number>;
+  /** The lost records at the last check. */
+  private lostBefore: LossesByEpoch;
   /** The offset of the first record of the history that has not been read yet. */
   private firstOffset: number;
 
   constructor(view: StoredCluster) {
     this.firstOffset = view.past.nextOffset();
-    this.lostBefore = view.ledger.lostCounts();
+    this.lostBefore = view.ledger.lossesByEpoch();
     const running = view.nodes().filter((node) => isBroker(node) && node.process === 'running');
     const brokers = running.filter(isConsideredAlive);
     this.startingIds = new Set(running.filter((node) => !isConsideredAlive(node)).map(({ id }) => id));
@@ -162,15 +163,15 @@ export class OutageTracker {
   /** The outages since the last call, or since the beginning. */
   outagesSinceLastCall(view: StoredCluster): readonly Outage[] {
     this.readHistory(view);
-    const lostNow = view.ledger.lostCounts();
+    const lostNow = view.ledger.lossesByEpoch();
+    const newlyLost = addedLosses(this.lostBefore, lostNow);
     const outages: Outage[] = [];
     for (const state of this.changedPartitions) {
       const { topic, partition, minIsr, isr, nextLeader, hasUncleanElection } = state;
-      const lostKey = `${topic.key}-${partition}`;
       if (nextLeader !== null && isLeaderCutOff(view, state)) state.withoutLeader.update(true, view.nowMs);
       const withoutLeaderMs = state.withoutLeader.ms;
       const belowMinIsrMs = state.belowMinIsr.ms;
-      const lost = Math.max(0, (lostNow.get(lostKey) ?? 0) - (this.lostBefore.get(lostKey) ?? 0));
+      const lost = newlyLost.get(`${topic.key}-${partition}`) ?? 0;
       state.withoutLeader.restart();
       state.belowMinIsr.restart();
       state.nextLeader = null;

@@ -1,17 +1,17 @@
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
+import { addedLosses } from '../../../sim/model/lossesByEpoch';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { type Finding, sentences } from './finding';
 import { hasContinued, type LossState } from './states';
 
-/** The partitions in which `one` has more lost records than `other`, each with the difference. */
+/** For each partition's name, the number of records that are lost in `one`, but not in `other`. */
 export function lossesBeyond(view: StoredCluster, one: LossState, other: LossState): ReadonlyMap<string, number> {
   const losses = new Map<string, number>();
-  if (one.lostCounts.size === 0) return losses;
+  if (one.losses.size === 0) return losses;
   const topicNames = new Map(view.topics().map(({ key, name }) => [String(key), name]));
-  for (const [key, count] of one.lostCounts) {
+  for (const [key, count] of addedLosses(other.losses, one.losses)) {
     const [topicKey = '', partition] = key.split('-');
-    const more = count - (other.lostCounts.get(key) ?? 0);
-    if (more > 0 && topicNames.has(topicKey)) losses.set(`${topicNames.get(topicKey)}-${partition}`, more);
+    if (topicNames.has(topicKey)) losses.set(`${topicNames.get(topicKey)}-${partition}`, count);
   }
   return losses;
 }

@@ -1,4 +1,5 @@
 import type { ClusterNode } from '../../../sim/model/cluster';
+import type { LossesByEpoch } from '../../../sim/model/lossesByEpoch';
 import type { RecordType } from '../../../sim/model/records';
 import type { StoredCluster, TopicOutline } from '../../../sim/model/storedCluster';
 import type { ClockMode } from '../../../storage/sessions/clock';
@@ -15,8 +16,7 @@ export interface LossState {
   /** Tells the last record from another one at the same offset, as after `snapshot restore`. */
   readonly lastRecord: string;
   readonly lastCommandKey: string;
-  /** See `Ledger.lostCounts`. */
-  readonly lostCounts: ReadonlyMap<string, number>;
+  readonly losses: LossesByEpoch;
 }
 
 /** What a command that changes the cluster remembers before it runs. */
@@ -38,7 +38,7 @@ export function lossStateOf({ view }: ClusterSession): LossState {
     nextOffset,
     lastRecord: recordText(view, nextOffset - 1),
     lastCommandKey: view.past.lastCommandKey(),
-    lostCounts: view.ledger.lostCounts(),
+    losses: view.ledger.lossesByEpoch(),
   };
 }
 

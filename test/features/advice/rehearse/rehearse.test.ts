@@ -93,6 +93,16 @@ describe.each(profiles)('kafka-lab rehearse in %s', (profile, sessionMs) => {
     expect(partitions).toMatchObject([{ topic: 'orders', nextLeader: 2, lostRecords: 3 }]);
   });
 
+  test('lose: counts a lost record although the election brings back more records', () => {
+    sandbox.run(`kafka-lab init --seed 7 --profile ${profile}`);
+    sandbox.run(`${create} orders --replica-assignment 3:2 --config unclean.leader.election.enable=true`);
+    const firstLoss = ['broker stop 2', 'produce orders a b c', 'broker stop 3', 'broker start 2', 'clock advance 6m'];
+    for (const line of [...firstLoss, 'produce orders d', 'fault slow-follower 3', 'broker start 3'])
+      sandbox.run(`kafka-lab ${line}`);
+    expect(sandbox.run('kafka-lab ledger').stdout).toContain('3 lost');
+    expect(rehearsed('lose 2').partitions).toMatchObject([{ topic: 'orders', nextLeader: 3, lostRecords: 1 }]);
+  });
+
   test('restart: interrupts only partitions without another replica in sync, or with too few', () => {
     sandbox.run(`kafka-lab init --seed 7 --profile ${profile}`);
     sandbox.run(`${create} orders --replica-assignment 1:2:3,2:3:1,3:1:2 --config min.insync.replicas=2`);

@@ -100,6 +100,16 @@ describe('a loss', () => {
     expect(report).toMatch(/^ {4}lost +~~\[paid\]~~ ~~\[shipped\]~~$/m);
   });
 
+  test('is told although the same election brings back more records', async () => {
+    const { piped, show } = await cluster({
+      init: '--profile 2.8-zk',
+      topic: '--replica-assignment 1:2 --config unclean.leader.election.enable=true',
+    });
+    await piped('broker stop 2', 'produce orders a b c', 'broker stop 1', 'broker start 2', 'produce orders d');
+    await piped('broker stop 2');
+    expect(await show('broker start 1')).toMatch(/^1 acknowledged record of orders-0 is lost/);
+  });
+
   test('is told by a command whose output goes into a file', async () => {
     const { piped, type } = await cluster({ topic: '--replica-assignment 1' });
     await piped('produce orders paid', 'broker stop 1');
