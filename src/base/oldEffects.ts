@@ -157,6 +157,8 @@ export const oldEffects = {
   cutOffLeaderKnowsNewIsr: '1.12.0',
   /** A leader that the controller cannot connect to removes only slow followers, and goes on waiting for them. */
   leaderMissesOwnIsrChanges: '1.12.0',
+  /** Like `restartedBrokerStillLeads`, for a process that had started but not registered when the link was lost. */
+  startingBrokerStillLeads: '1.12.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

@@ -41,3 +41,14 @@ export function startOffset(file: Statements, nodeId: number): number {
     return lastEnd === -1 ? -1 : (changes[lastEnd + 1] ?? changes[lastEnd]!).offset;
   });
 }
+
+/** A broker's first registration after this offset of the history. */
+export function registrationAfter(
+  file: Statements,
+  brokerId: number,
+  offset: number,
+): { readonly offset: number; readonly timeMs: number } | undefined {
+  const rows = file.sql(`SELECT offset, time_ms AS timeMs FROM record
+    WHERE offset > ? AND type = 'RegisterBrokerRecord' AND data ->> 'brokerId' = ? ORDER BY offset LIMIT 1`);
+  return rows.get(offset, brokerId) as { offset: number; timeMs: number } | undefined;
+}

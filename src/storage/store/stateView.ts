@@ -24,7 +24,7 @@ import type { LoggedRecord, MigrationPhase, NodeProcessRecord, RecordType } from
 import type { ClusterView, Controller } from '../../sim/model/turn';
 import type { StoredConfigType } from '../../sim/model/unusedConfigs';
 import { withoutZooKeeperSinceMs } from '../../sim/model/zooKeeperState';
-import { lastProcessRecord, partitionCounts, startOffset } from './countsAndStarts';
+import { lastProcessRecord, partitionCounts, registrationAfter, startOffset } from './countsAndStarts';
 import { EarlierPartitions } from './earlierPartitions';
 import { lastOffsetBefore } from './history';
 import { wholeRecord } from './historyRows';
@@ -151,10 +151,18 @@ export class StateView extends LogsView implements ClusterView {
     if (broker?.metadataCutSinceMs === undefined) return partition;
     const known = this.earlierPartitions.partition(partition, broker.metadataCutSinceMs, broker.firstMissedOffset);
     if (known?.leader !== brokerId || known.leaderEpoch === partition.leaderEpoch) return known;
-    // A new process can register in ZooKeeper without hearing the controller. It does not lead what the old one led.
-    const startedMs = this.recordTimeMs(this.startOffset(brokerId)) ?? -Infinity;
-    const isNewProcess = broker.incarnationRegistered && startedMs > broker.metadataCutSinceMs;
-    return isNewProcess && !hasOldEffect(this, 'restartedBrokerStillLeads') ? { ...known, leader: noLeader } : known;
+    return this.isUninformedProcess(broker) ? { ...known, leader: noLeader } : known;
+  }
+
+  /** A new process can register in ZooKeeper without hearing the controller. It does not lead what the old one led. */
+  private isUninformedProcess(broker: ClusterNode): boolean {
+    const { id, metadataCutSinceMs = Infinity, firstMissedOffset = Infinity } = broker;
+    const start = this.startOffset(id);
+    if (start === -1 || !broker.incarnationRegistered || hasOldEffect(this, 'restartedBrokerStillLeads')) return false;
+    if (hasOldEffect(this, 'startingBrokerStillLeads')) return this.recordTimeMs(start)! > metadataCutSinceMs;
+    this.newRecords.flush();
+    const first = registrationAfter(this, id, start);
+    return first !== undefined && (first.timeMs > metadataCutSinceMs || first.offset >= firstMissedOffset);
   }
 
   partitionAt(partition: Partition, timeMs: number): Partition | undefined {

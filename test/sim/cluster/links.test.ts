@@ -164,6 +164,18 @@ test.each([
   expect(await console.ok('kafka-lab status')).toContain('Controller: 103 ');
 });
 
+test.each([
+  ['after', 1, 3, 'broker kill 1, fault cut 1 3, clock advance 18s, broker start 1'],
+  ['before', 3, 1, 'broker kill 1 2 3, clock advance 1m, broker start 1 3 --no-wait, fault cut 1 3'],
+])('a broker that starts just %s the election of a cut-off controller leads nothing', async (_, id, other, lines) => {
+  await console.ok('kafka-lab init --seed 7 --profile 3.9-zk', create(`${id}:${other}`));
+  await console.ok(...`${lines}, clock advance 30s`.split(', ').map((line) => `kafka-lab ${line}`));
+  const status = await console.ok('kafka-lab status');
+  expect(status).toContain(`Controller: broker ${other}`);
+  expect(status).toMatch(new RegExp(`^${id} .* running +alive`, 'm'));
+  expect(status).not.toMatch(/Two leaders|still acts as the leader/);
+});
+
 test('a client writes to the old leader that it asked, also after the same link was cut again', async () => {
   const cut = 'kafka-lab fault cut 2 controllers';
   await console.ok('kafka-lab init --seed 7', create('2:3:1'), cut, 'kafka-lab clock advance 30s', cut);
