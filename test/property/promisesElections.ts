@@ -1,9 +1,12 @@
+import { partitionText } from '../../src/base/protocol/topicPartition';
 import { coordinatorPartitionOf } from '../../src/sim/coordinators/internalTopics';
 import { noLeader } from '../../src/sim/model/cluster';
 import type { ClusterSession } from '../../src/storage/sessions/clusterSession';
 import { history } from '../../src/storage/store/history';
 import { topic } from './promisesClients';
+import { ForgottenPartitions } from './promisesCoordinators';
 import type { Promises } from './promisesModel';
+import { partitions } from './promisesSteps';
 
 /**
  * Searches the controller's records for leader changes after which one of Kafka's guarantees no longer applies, and
@@ -13,6 +16,7 @@ export class ElectionWatch {
   private nextRecord = 0;
   /** The latest in-sync replicas and eligible leader replicas (ELR), by partition. */
   private readonly eligible = new Map<number, { isr: readonly number[]; elr: readonly number[] }>();
+  private readonly forgotten = new ForgottenPartitions();
 
   constructor(
     private readonly session: ClusterSession,
@@ -23,9 +27,11 @@ export class ElectionWatch {
 
   /** Whether the partition with a group's offsets may lack the marker of a transaction. */
   mayLackMarkers(group: string): boolean {
-    if (!this.losesMarkers) return false;
     return this.session.read((view) => {
-      const { topicId, partition } = coordinatorPartitionOf(view, 'group', group)!;
+      const coordinator = coordinatorPartitionOf(view, 'group', group)!;
+      if (this.forgotten.namesIn(view).has(partitionText(coordinator))) return true;
+      if (!this.losesMarkers) return false;
+      const { topicId, partition } = coordinator;
       return [...history(view, { topicId })].some(
         ({ record }) =>
           record.type === 'PartitionChangeRecord' && record.partitionId === partition && record.leader === noLeader,
@@ -38,6 +44,9 @@ export class ElectionWatch {
    */
   checkNewElections(): void {
     this.session.read((view) => {
+      const forgotten = this.forgotten.namesIn(view);
+      for (const partition of partitions)
+        if (forgotten.has(partitionText({ topic, partition }))) this.promises.noteHangingTransactions(partition);
       const { topicId } = view.topic(topic)!;
       for (const { offset, record } of history(view, { firstOffset: this.nextRecord, topicId })) {
         this.nextRecord = offset + 1;
