@@ -9,6 +9,9 @@ import { falseClaims } from './mixed/judge';
 const count = Number(process.env.KAFKA_LAB_WALKS ?? (isLong ? 200 : 0));
 const numbers = count > 0 ? Array.from({ length: count }, (_, index) => seed + index) : [1, 2, 3, 4, 5, 6, 7, 8];
 
+/** In this cluster, a safe fix brings back a record that counts as lost. */
+const withReturningRecord = 876052804;
+
 async function explained(lines) {
   const lab = new Console((path) => path.slice('plan:'.length));
   onTestFinished(() => lab.remove());
@@ -22,7 +25,8 @@ test('what plain explain says holds for the whole of a cluster with several caus
 }, async () => {
   const tested = new Set<string>();
   const findings: string[] = [];
-  const clusters = [...Object.entries(knownClusters), ...numbers.map((each) => [each, mixedCluster(each)] as const)];
+  const drawn = [withReturningRecord, ...numbers].map((each) => [each, mixedCluster(each)] as const);
+  const clusters = [...Object.entries(knownClusters), ...drawn];
   for (const [name, lines] of clusters) {
     const { lab, answer } = await explained(lines);
     const found = await falseClaims(lab, answer, tested);

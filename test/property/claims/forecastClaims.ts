@@ -3,23 +3,14 @@
 import { parsePartitionName } from '../../../src/base/protocol/topicPartition';
 import type { DisplacedLeaders } from '../../../src/features/advice/explain/cluster/displacedLeaders';
 import type { Diagnosis } from '../../../src/features/advice/explain/diagnosis/diagnosis';
+import { lostRecordsIn } from '../lostRecords';
 import { type Hearing, type PartitionHearing, runRepair } from './hearing';
 import { servers } from './layouts';
 import { type Probe, sorted } from './probe';
 
-const lostRecordsOf = (cluster: Probe) =>
-  cluster.read((view) =>
-    view
-      .topics()
-      .flatMap((topic) => [...view.ledger.notableFates(topic)])
-      .filter(({ fate }) => fate === 'lost')
-      .map(({ batch, record }) => `${batch.record} ${record.offset}`),
-  );
-
-/** It compares the records and not their number, because an election can also bring lost records back. */
 function hasNewLoss(before: Probe, after: Probe): boolean {
-  const earlier = new Set(lostRecordsOf(before));
-  return lostRecordsOf(after).some((each) => !earlier.has(each));
+  const earlier = new Set(before.read(lostRecordsIn));
+  return after.read(lostRecordsIn).some((each) => !earlier.has(each));
 }
 
 export async function judgeClusterPage(hearing: PartitionHearing): Promise<void> {

@@ -2,6 +2,7 @@
 // It reads the cluster, and uses no code of the advice.
 import { effectiveMinIsr, hasActiveLeader, isFetchingFrom } from '../../../src/sim/log/replication';
 import type { Console } from '../console';
+import { lostRecordsIn } from '../lostRecords';
 
 const restMs = 6 * 3_600_000;
 /** The answer looks a minute after the symptom's end. A command of a repair takes some seconds more. */
@@ -37,10 +38,9 @@ function factsOf(lab: Console) {
         const sharesRack = rackOf(ids[0]) !== null && new Set(ids.map(rackOf)).size < Math.min(3, ids.length);
         return [nameOf(each), { replicaCount: ids.length, sharesRack, minIsr }] as const;
       });
-      const lostCount = [...view.ledger.lostCounts().values()].reduce((sum, count) => sum + count, 0);
       const faults = view.faults().flatMap(({ kind }) => (kind === 'slow-follower' ? kind : []));
       const areAllUp = view.nodes().every(({ process }) => process === 'running');
-      return { troubles: troublesIn(view), layouts: new Map(layouts), lostCount, faults, areAllUp };
+      return { troubles: troublesIn(view), layouts: new Map(layouts), lost: lostRecordsIn(view), faults, areAllUp };
     }),
   );
 }
@@ -86,7 +86,8 @@ export async function falseClaims(lab: Console, answer, tested = new Set<string>
           await copy.ok(words.map((word) => (word === 'plan.json' ? `plan:${repair.plan}` : word)).join(' '));
         const after = follow(copy, diagnosis, repair.outcome ?? noOutcome);
         if (!repair.isSafe) return;
-        check('a safe fix loses no record', after.lostCount === before.lostCount, repair);
+        const losesNone = after.lost.every((each) => before.lost.includes(each));
+        check('a safe fix loses no record', losesNone, repair);
         for (const [name, old] of before.layouts) {
           const now = after.layouts.get(name)!;
           // With a broker down, a rack may have none that could take a replica.
