@@ -55,6 +55,8 @@ const oldFiles = [
   [17, 'version17.zookeeper'],
   [18, 'version18.kraft'],
   [18, 'version18.zookeeper'],
+  [18, 'version18-1.13.0.kraft'],
+  [18, 'version18-1.13.0.zookeeper'],
 ] as const;
 
 /** Replaces the wording of earlier releases by today's. All values must still be the same. */
