@@ -4,7 +4,6 @@ import { english } from '../../base/text/phrase';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { optionalSelection, type SelectionOptions } from '../common/command/arguments/selection';
 import type { CliContext } from '../common/command/context';
-import { keepsOldText } from '../common/command/oldReleases/oldText';
 import { type Canvas, terminalCanvas } from '../common/command/printing/canvas';
 import { type FormatOption, printCode } from '../common/command/printing/output';
 import { commandWith, drawnToFit, freeRows } from '../common/command/printing/scrolling';
@@ -28,7 +27,7 @@ export async function printEvents(context: CliContext, options: EventsOptions): 
     const translate = format === 'json' ? english : canvas.translate;
     const events = selectedEvents(view, { selection, all, last, problems }, translate);
     if (format === 'json') return printEnvelope(context.print, 'events', events);
-    const shown = keepsOldText(canvas) ? events : withTimerPlans(view, events, canvas);
+    const shown = withTimerPlans(view, events, canvas);
     if (oneline) {
       for (const event of shown) printCode(context, eventLine(event, canvas));
       return;

@@ -8,8 +8,6 @@ export const statusSentences = {
   // The cluster as a whole.
   '{0} ({1}), cluster {2}': '{0}({1}), 클러스터 {2}',
   'Clock: {0}, live': '시계: {0}, 실시간(live)',
-  'Clock: {0}. It stands still until a command moves it (kafka-lab clock advance 10s)':
-    '시계: {0}, 수동(manual). 명령으로 진행할 때까지 멈춰 있음(kafka-lab clock advance 10s)',
   'Clock: {0}, as it was then': '시계: {0}(당시 시각)',
   'Controller: none': '컨트롤러: 없음',
   'Controller: {0} (epoch {1})': '컨트롤러: {0}(에포크 {1})',

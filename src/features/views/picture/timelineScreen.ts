@@ -76,7 +76,7 @@ function weightOf(changes: readonly Change[]): number {
 }
 
 function changeLines({ moments }: Timeline, changes: readonly Change[], canvas: Canvas): string[] {
-  const headings = new CauseHeadings(canvas, /* isBrief */ true);
+  const headings = new CauseHeadings(canvas, { isBrief: true });
   const leaders = changes.map((change) => leaderText(change, canvas));
   const nameWidth = changes.reduce((width, { name }) => Math.max(width, name.length), 0);
   const leaderWidth = leaders.reduce((width, text) => Math.max(width, displayWidth(text)), 0);

@@ -29,29 +29,45 @@ function wrapped(text: string, columns: number, isCommand: boolean): readonly st
   return parts.flatMap((part) => wrapWords(part, columns));
 }
 
-/** On a terminal, a cause stands above its effects. One object makes the headings of one list. */
-export class CauseHeadings {
-  private last: (CauseAtTime & { readonly date: string }) | undefined;
+export interface HeadingStyle {
+  /** Each heading takes one row, and a command loses its address. */
+  readonly isBrief?: boolean;
+  /** The view shows a clock with this time, so its day needs no row. */
+  readonly shownClockMs?: number;
+}
 
-  /** @param isBrief each heading takes one row, and a command loses its address */
+/** "2026-01-01 UTC" and "00:00:09,000". */
+function dayAndTime(timeMs: number): readonly [day: string, time: string] {
+  const [date, time = '', zone] = timeText(timeMs).split(' ');
+  return [`${date} ${zone}`, time];
+}
+
+/** A cause stands above its effects. One object makes the headings of one list. */
+export class CauseHeadings {
+  private last: CauseAtTime | undefined;
+  private lastDay: string | undefined;
+
   constructor(
     private readonly canvas: Canvas,
-    private readonly isBrief = false,
-  ) {}
+    private readonly style: HeadingStyle = {},
+  ) {
+    if (style.shownClockMs !== undefined) [this.lastDay] = dayAndTime(style.shownClockMs);
+  }
 
-  /** The rows above an effect. None if the previous effect had the same cause. A new day gets its date. */
+  /** The rows above an effect. None if the previous effect had the same cause. Each day begins with its date. */
   above(next: CauseAtTime): readonly string[] {
-    const { last } = this;
-    if (last?.why === next.why && last.timeMs === next.timeMs) return [];
+    const { cause, why, timeMs } = next;
+    if (this.last?.why === why && this.last.timeMs === timeMs) return [];
     const { paint, columns = Number.POSITIVE_INFINITY } = this.canvas;
-    const [date = '', timeOfDay = ''] = timeText(next.timeMs).split(/[ ,]/);
-    this.last = { ...next, date };
-    const time = last && last.date !== date ? `${date} ${timeOfDay}` : timeOfDay;
-    const { cause, why } = next;
+    const [day, time] = dayAndTime(timeMs);
+    const dayRows = day === this.lastDay ? [] : [paint.faint(day)];
+    this.last = next;
+    this.lastDay = day;
     const isCommand = cause !== undefined && 'words' in cause;
     const text = isCommand ? `$ ${shellText(cause.words)}` : why;
     const width = columns - time.length - 1;
-    const rows = this.isBrief ? [briefText(text, width)] : wrapped(text, width, isCommand);
-    return rows.map((row, at) => `${at === 0 ? paint.faint(time) : ' '.repeat(time.length)} ${paint.heading(row)}`);
+    const rows = this.style.isBrief ? [briefText(text, width)] : wrapped(text, width, isCommand);
+    const indent = ' '.repeat(time.length);
+    return [...dayRows, ...rows.map((row, at) => `${at === 0 ? paint.faint(time) : indent} ${paint.heading(row)}`)];
   }
 }

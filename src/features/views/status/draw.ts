@@ -8,7 +8,6 @@ import { isZooKeeperFault } from '../../../sim/model/zooKeeperState';
 import { copyTexts } from '../../../sim/story/knowledgeText';
 import { zooKeeperFailureText } from '../../../sim/story/zooKeeperFailure';
 import { usesWindowsShell } from '../../common/command/hints/shownCommands';
-import { keepsOldText } from '../../common/command/oldReleases/oldText';
 import type { Canvas } from '../../common/command/printing/canvas';
 import { type BrokerOverview, urgencyOf } from './brokers';
 import { catchUpTexts } from './catchingUp';
@@ -22,7 +21,7 @@ import type { LayoutRisk } from './layoutRisks';
 import type { OffsetProblem } from './offsetProblems';
 import type { ClusterOverview } from './overview';
 import type { PartitionCounts } from './partitions';
-import { compactPartitionTable, partitionTable } from './partitionTable';
+import { compactPartitionTable } from './partitionTable';
 import { reassignmentTexts } from './reassignments';
 import { scheduledTexts } from './scheduled';
 import { staleLeaderTexts } from './staleLeaders';
@@ -55,20 +54,16 @@ const maxRisks = 2;
  */
 export function* summaryLines(overview: ClusterOverview, canvas: Canvas, advice: Advice): Iterable<string> {
   const { paint, translate, columns } = canvas;
-  const allEffects = advice.effects ?? [];
-  // A pipe gets an effect only in place of a "no problems" that would be wrong. An unused topic stops no transaction.
-  const corrects = ({ kind }: Effect) =>
-    looksHealthy(overview) &&
-    (kind === 'no-commits' ||
-      (kind === 'no-transactions' && overview.internal.problems.offline + overview.internal.problems.underMinIsr > 0));
-  const effects = keepsOldText(canvas) ? allEffects.filter(corrects) : allEffects;
-  const header = [
-    ...headerTexts(overview, canvas, /* isPast */ false, allEffects.some(corrects)),
-    ...effects.map(({ text }) => paint.bad(translate(text))),
-    ...(advice.risks ?? []).slice(0, maxRisks).map(({ text }) => paint.warning(translate(['Risk: {0}', text]))),
-  ];
-  yield* header;
-  const emptied = keepsOldText(canvas) ? undefined : overview.compose?.emptiedContainers;
+  const { effects = [], risks = [] } = advice;
+  const { offline, underMinIsr } = overview.internal.problems;
+  // An unused topic stops no transaction.
+  const hasEffects = effects.some(
+    ({ kind }) => kind === 'no-commits' || (kind === 'no-transactions' && offline + underMinIsr > 0),
+  );
+  yield* headerTexts(overview, canvas, /* isPast */ false, hasEffects);
+  for (const { text } of effects) yield paint.bad(translate(text));
+  for (const { text } of risks.slice(0, maxRisks)) yield paint.warning(translate(['Risk: {0}', text]));
+  const emptied = overview.compose?.emptiedContainers;
   if (emptied) {
     const warning = translate([
       'Warning: {0} {1}',
@@ -78,7 +73,7 @@ export function* summaryLines(overview: ClusterOverview, canvas: Canvas, advice:
     yield* columns === undefined ? [paint.warning(warning)] : wrapWords(paint.warning(warning), columns);
   }
   if (overview.compose) yield* repairLines(overview.compose, translate);
-  for (const text of overview.compose ? remarkTexts(overview.compose, !keepsOldText(canvas)).map(translate) : [])
+  for (const text of overview.compose ? remarkTexts(overview.compose).map(translate) : [])
     yield* columns === undefined ? [text] : wrapWords(text, columns);
 }
 
@@ -111,7 +106,11 @@ export function* detailLines(
   yield* offsetProblemLines(advice.offsetProblems ?? [], canvas);
   if (events.length > 0) {
     yield '';
-    yield* latestEventLines(mostUrgent(events.toReversed(), sizes.events, eventUrgency).toReversed(), canvas);
+    yield* latestEventLines(
+      mostUrgent(events.toReversed(), sizes.events, eventUrgency).toReversed(),
+      overview.nowMs,
+      canvas,
+    );
   }
 }
 
@@ -129,13 +128,12 @@ function* unlistedLine(count: number, noun: 'broker' | 'group', { paint, transla
   if (count > 0) yield paint.faint(translate(['Not listed: {0} (use --all)', countPhrase(count, noun)]));
 }
 
-function* latestEventLines(events: ClusterOverview['events'], canvas: Canvas): Iterable<string> {
+function* latestEventLines(events: ClusterOverview['events'], nowMs: number, canvas: Canvas): Iterable<string> {
   const { paint, translate } = canvas;
   const title = paint.heading(translate(['What happened last']));
-  if (keepsOldText(canvas)) yield title;
-  else if (events.length === 0) yield `${title}: kafka-lab events`;
+  if (events.length === 0) yield `${title}: kafka-lab events`;
   else yield `${title} ${paint.faint(translate(['(more: kafka-lab events)']))}`;
-  yield* eventLines(events, canvas, /* hasBriefCauses */ true);
+  yield* eventLines(events, canvas, { isBrief: true, shownClockMs: nowMs });
 }
 
 /**
@@ -145,7 +143,7 @@ function* latestEventLines(events: ClusterOverview['events'], canvas: Canvas): I
  */
 export function headerTexts(
   overview: ClusterOverview,
-  { paint, translate, columns }: Pick<Canvas, 'paint' | 'translate' | 'columns'>,
+  { paint, translate }: Pick<Canvas, 'paint' | 'translate'>,
   isPast = false,
   hasEffects = false,
 ): readonly string[] {
@@ -155,10 +153,8 @@ export function headerTexts(
   const impossibleTopics = notableImpossibleTopics(overview).filter(
     (topic) => !remarks.some(({ kind, setting }) => kind === 'replication' && setting === topic.setting),
   );
-  const traps = keepsOldText({ columns }) ? [] : (overview.internalTopicTraps ?? []);
-  const manualClock = keepsOldText({ columns })
-    ? 'Clock: {0}. It stands still until a command moves it (kafka-lab clock advance 10s)'
-    : 'Clock: {0}, stands still (kafka-lab clock advance 10s)';
+  const traps = overview.internalTopicTraps ?? [];
+  const manualClock = 'Clock: {0}, stands still (kafka-lab clock advance 10s)';
   const presentClock: Phrase = [clockMode === 'live' ? 'Clock: {0}, live' : manualClock, timeText(nowMs)];
   const clock: Phrase = isPast ? ['Clock: {0}, as it was then', timeText(nowMs)] : presentClock;
   return [
@@ -170,7 +166,7 @@ export function headerTexts(
       ? translate(['{0} (assumed)', controllerText(overview, { paint, translate })])
       : controllerText(overview, { paint, translate }),
     ...countTexts(overview, { paint, translate }, hasEffects),
-    ...waitingTexts(overview, !keepsOldText({ columns })).map((text) => paint.bad(translate(text))),
+    ...waitingTexts(overview).map((text) => paint.bad(translate(text))),
     ...(compose ? mistakeTexts(compose) : []).map((text) => paint.bad(translate(text))),
     ...impossibleTopics.map((topic) => paint.bad(translate(impossibleTopicText(topic)))),
     ...traps.map((trap) => paint.bad(translate(trapText(trap)))),
@@ -323,9 +319,7 @@ function stateText({ state, sessionLeftMs }: BrokerOverview, { paint, translate 
 }
 
 export function groupTable(groups: readonly GroupOverview[], { paint, translate, columns }: Canvas): Iterable<string> {
-  // A group without offsets has nothing that it could lag behind, so its 0 does not mislead.
-  const lagText = (group: GroupOverview) =>
-    group.offsets.length === 0 && keepsOldText({ columns }) ? '0' : translate(lagPhrase(group));
+  const lagText = (group: GroupOverview) => translate(lagPhrase(group));
   const rows = groups.map((each) => [
     each.group,
     each.coordinator === null ? paint.bad(translate(['no coordinator'])) : each.state,
@@ -336,9 +330,10 @@ export function groupTable(groups: readonly GroupOverview[], { paint, translate,
   return tableLines(paint, head.map(translate), () => rows, columns);
 }
 
-function* offsetProblemLines(all: readonly OffsetProblem[], { paint, translate, columns }: Canvas): Iterable<string> {
-  // Without these two kinds, the lag would mislead.
-  const problems = all.filter(({ kind }) => !keepsOldText({ columns }) || kind === 'ahead' || kind === 'diverged');
+function* offsetProblemLines(
+  problems: readonly OffsetProblem[],
+  { paint, translate, columns }: Canvas,
+): Iterable<string> {
   for (const { sentences } of problems.slice(0, maxOffsetProblems)) {
     const text = paint.warning(sentences.map((each) => translate(each)).join(' '));
     yield* ['', ...(columns === undefined ? [text] : wrapWords(text, columns))];
@@ -367,8 +362,7 @@ function* partitionLines(
     yield* usesWindowsShell() ? [`${create} ${replicas}`] : [`${create} \\`, `    ${replicas}`];
     return;
   }
-  const table = keepsOldText(canvas) ? partitionTable : compactPartitionTable;
-  if (partitions.length > 0) yield* table(partitions, brokers, canvas);
+  if (partitions.length > 0) yield* compactPartitionTable(partitions, brokers, canvas);
   const remaining = partitionCount - partitions.length;
   if (remaining === 0) return;
   const count = countPhrase(remaining, 'partition');

@@ -5,9 +5,8 @@ import { timeText } from '../../../base/text/timeText';
 import type { ClusterEvent, EventGroup } from '../../../sim/model/event';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { causePhrase, causeText } from '../../../sim/story/causeText';
-import { keepsOldText } from '../../common/command/oldReleases/oldText';
 import type { Canvas } from '../../common/command/printing/canvas';
-import { CauseHeadings } from './causeHeadings';
+import { CauseHeadings, type HeadingStyle } from './causeHeadings';
 
 /** An event. If `count` is greater than 1, it is the first of `count` similar events with the same cause. */
 export interface EventOverview extends ClusterEvent {
@@ -37,32 +36,16 @@ export function lastEvents(
     .map((group) => eventOverview(group, translate));
 }
 
-/**
- * Events as lines. Consecutive events with the same cause show their time and cause once, above them.
- * @param hasBriefCauses see `CauseHeadings`
- */
-export function* eventLines(events: Iterable<EventOverview>, canvas: Canvas, hasBriefCauses = false): Iterable<string> {
-  if (keepsOldText(canvas)) return yield* pipedEventLines(events, canvas);
-  const { paint, translate, columns } = canvas;
-  const headings = new CauseHeadings(canvas, hasBriefCauses);
+/** Events as lines. Consecutive events with the same cause show their time and cause once, above them. */
+export function* eventLines(events: Iterable<EventOverview>, canvas: Canvas, style?: HeadingStyle): Iterable<string> {
+  const { paint, translate, columns = Number.POSITIVE_INFINITY } = canvas;
+  const headings = new CauseHeadings(canvas, style);
   for (const event of events) {
     yield* headings.above(event);
     const text = eventText(event, translate);
-    const rows = displayWidth(text) <= columns! - 2 ? [text] : wrapWords(text, columns! - 4);
+    const rows = displayWidth(text) <= columns - 2 ? [text] : wrapWords(text, columns - 4);
     for (const [at, row] of rows.entries()) yield (at === 0 ? '  ' : '    ') + colourOf(event, paint)(row);
   }
-}
-
-/** A pipe gets the cause below its events. */
-function* pipedEventLines(events: Iterable<EventOverview>, { paint, translate }: Canvas): Iterable<string> {
-  const causeLine = ({ timeMs, why }: EventOverview) => paint.faint(`    ${timeText(timeMs)} ${why}`);
-  let last: EventOverview | undefined;
-  for (const event of events) {
-    if (last && event.cause.id !== last.cause.id) yield causeLine(last);
-    yield colourOf(event, paint)(eventText(event, translate));
-    last = event;
-  }
-  if (last) yield causeLine(last);
 }
 
 /** An event on one line, followed by its time and cause. */

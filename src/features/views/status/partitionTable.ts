@@ -11,9 +11,11 @@ export function compactPartitionTable(
   brokers: readonly BrokerOverview[],
   canvas: Canvas,
 ): Iterable<string> {
+  const { columns } = canvas;
+  if (columns === undefined) return partitionTable(partitions, brokers, canvas);
   const fits = (hasShortTitle: boolean) => {
     for (const line of partitionTable(partitions, brokers, { ...canvas, columns: undefined }, hasShortTitle))
-      if (displayWidth(line) > canvas.columns!) return false;
+      if (displayWidth(line) > columns) return false;
     return true;
   };
   if (fits(false)) return partitionTable(partitions, brokers, canvas);

@@ -24,7 +24,7 @@ export function scheduledOverviews(view: ClusterView, translate: Translator): re
   }));
 }
 
-/** Lets the event of a command with `--after` say what will happen and when. A pipe keeps the stored sentence. */
+/** Lets the event of a command with `--after` say what will happen and when. JSON has the stored sentence. */
 export function withTimerPlan<Event extends ClusterEvent>(
   view: StoredCluster,
   event: Event,

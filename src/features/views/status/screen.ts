@@ -20,12 +20,14 @@ export function shortenedStatus(
   context: CliContext,
   fullSizes: ListSizes,
   draw: (sizes: ListSizes) => readonly string[],
+  linesBelow: readonly string[],
 ): readonly string[] {
+  if (!Number.isFinite(freeRows(context))) return draw(fullSizes);
   const sizes = { ...fullSizes };
   for (const [list] of cuts) sizes[list] = Math.min(sizes[list], freeRows(context));
   let lines = draw(sizes);
   for (const [list, minSize] of cuts) {
-    while (sizes[list] > minSize && !fitsScreen(context, lines)) {
+    while (sizes[list] > minSize && !fitsScreen(context, [...lines, ...linesBelow])) {
       sizes[list]--;
       lines = draw(sizes);
     }

@@ -15,7 +15,6 @@ import {
 } from '../../common/command/arguments/selection';
 import type { CliContext } from '../../common/command/context';
 import { suggestedServer } from '../../common/command/hints/suggestedServer';
-import { keepsOldText } from '../../common/command/oldReleases/oldText';
 import { type Canvas, terminalCanvas } from '../../common/command/printing/canvas';
 import { inEnglish } from '../../common/command/printing/claimData';
 import type { FormatOption } from '../../common/command/printing/output';
@@ -74,11 +73,10 @@ export async function printStatus(
       translate,
     });
     const overview = selection && options.argument ? narrowed(view, whole, selection, translate) : whole;
-    const isComplete = format === 'json' || !keepsOldText(canvas);
-    const notEnforced = isComplete ? [...findNotEnforced(view)] : [];
+    const notEnforced = [...findNotEnforced(view)];
     const offsets = offsetProblems(view).filter((each) => !selection || selects(selection, each));
     const effects = clusterEffects(view);
-    const risks = isComplete ? notableRisks(view, selection?.matches ?? (() => true)) : [];
+    const risks = notableRisks(view, selection?.matches ?? (() => true));
     if (format === 'json')
       // An iterator makes printEnvelope print the partitions one by one. There may be a hundred thousand.
       printEnvelope(context.print, 'status', {
@@ -98,17 +96,19 @@ export async function printStatus(
         effects,
         risks,
       };
-      const events = overview.events.map((each) => (isComplete ? withTimerPlan(view, each, canvas.translate) : each));
-      const summary = [...clusterLines(context, canvas), ...summaryLines(overview, canvas, advice)];
+      const events = overview.events.map((each) => withTimerPlan(view, each, canvas.translate));
+      const summary = [...summaryLines(overview, canvas, advice)];
       const details = (sizes?: ListSizes) => [
         ...detailLines({ ...overview, events }, canvas, advice, sizes),
         ...(notEnforced.length > 0 ? ['', ...notEnforcedLines(notEnforced, canvas)] : []),
       ];
-      // The end of the output is always on the screen, so a terminal gets the summary there.
-      const draw = (sizes?: ListSizes) =>
-        keepsOldText(canvas) ? [...summary, '', ...details()] : [...details(sizes), '', ...summary];
-      const isWhole = all || options.topic || keepsOldText(canvas);
-      for (const line of isWhole ? draw() : shortenedStatus(context, fullSizes(overview), draw)) context.out(line);
+      const hint = clusterLines(context, canvas);
+      // The end of the output is always on the screen, so the summary is there.
+      const draw = (sizes?: ListSizes) => [...details(sizes), '', ...summary];
+      const isWhole = all || options.topic;
+      for (const line of isWhole ? draw() : shortenedStatus(context, fullSizes(overview), draw, hint))
+        context.out(line);
+      hint.forEach(context.err);
     }
   });
 }
@@ -135,7 +135,7 @@ const waysBack: ByActivity<Message> = {
   debriefing: ['Back to your own cluster: kafka-lab drill quit'],
 };
 
-/** Names the cluster on a terminal if the folder may have several, and the way back to the user's own. */
+/** A hint for a terminal. It names the cluster if the folder may have several, and the way back to the user's own. */
 function clusterLines({ home, streams }: CliContext, { paint, translate }: Canvas): readonly string[] {
   if (!streams.isTerminal(1) || startedLabIds(home).length === 0) return [];
   const activity = activityIn(home);
@@ -155,5 +155,8 @@ function notEnforcedLines(all: readonly NotEnforced[], { paint, translate, colum
   const labels = [...new Set(sorted.map((each) => translate(labelOf(each))))];
   const listed = labels.slice(0, maxLabels).join(', ');
   const list: Phrase = labels.length > maxLabels ? ['{0}, and {1} more', listed, labels.length - maxLabels] : listed;
-  return wrapWords(paint.warning(translate(['Stored, but not enforced here: {0}', list])), columns!);
+  return wrapWords(
+    paint.warning(translate(['Stored, but not enforced here: {0}', list])),
+    columns ?? Number.POSITIVE_INFINITY,
+  );
 }

@@ -48,9 +48,8 @@ function slowFollowersInIsr({ brokers, faults }: ClusterOverview): readonly Brok
 /**
  * Sentences about the problems that block clients: wrong advertised addresses, brokers that do not answer or fetch, and
  * groups without a coordinator.
- * @param isBrief a broker's sentences name the end of the wait only once
  */
-export function waitingTexts(overview: ClusterOverview, isBrief: boolean): readonly Phrase[] {
+export function waitingTexts(overview: ClusterOverview): readonly Phrase[] {
   const { brokers, groups, compose } = overview;
   // A mistake of the compose file says more about the same address.
   const remarks = compose ? [...compose.mistakes, ...compose.notes] : [];
@@ -60,7 +59,7 @@ export function waitingTexts(overview: ClusterOverview, isBrief: boolean): reado
   return [
     ...wrongAddresses.slice(0, maxAddresses).map(({ text }) => text),
     ...(more > 0 ? [['More wrong addresses: {0}', more] as const] : []),
-    ...brokers.filter(blocksClients).flatMap((broker) => [...brokerTexts(broker, overview, isBrief)]),
+    ...brokers.filter(blocksClients).flatMap((broker) => [...brokerTexts(broker, overview)]),
     ...slowFollowersInIsr(overview).map(
       ({ id, inSync, leaders }): Phrase => [
         'Broker {0} does not fetch, but is in the ISR of {1}. Writes with acks=all wait until it leaves the ISR.',
@@ -85,7 +84,6 @@ export function waitingTexts(overview: ClusterOverview, isBrief: boolean): reado
 function* brokerTexts(
   { id, leaders, inSync, sessionLeftMs, answersClients }: BrokerOverview,
   { nowMs, zooKeeperFailure }: ClusterOverview,
-  isBrief: boolean,
 ): Iterable<Phrase> {
   const whyEndless: Phrase = zooKeeperFailure
     ? ['Its session cannot expire without ZooKeeper.']
@@ -108,7 +106,7 @@ function* brokerTexts(
       endOfWait,
     ];
   const followerCount = inSync - leaders;
-  if (followerCount > 0 && leaders > 0 && isBrief)
+  if (followerCount > 0 && leaders > 0)
     yield ['In {0} with other leaders, writes with acks=all wait for it.', partitionsPhrase(followerCount)];
   else if (followerCount > 0)
     yield [

@@ -78,7 +78,7 @@ export function screenLines(content: Content, options: ViewOptions, style: TextS
  * @param scrollOffset the number of partitions above the first visible one. They are not in `overview.partitions`
  */
 function partsOf({ overview, logLines }: Content, scrollOffset: number, canvas: Canvas): readonly Part[] {
-  const { brokers, partitions, partitionCount, groups, events } = overview;
+  const { brokers, partitions, partitionCount, groups } = overview;
   const table = <T>(
     items: readonly T[],
     draw: (items: readonly T[]) => Iterable<string>,
@@ -101,7 +101,7 @@ function partsOf({ overview, logLines }: Content, scrollOffset: number, canvas: 
           totalCount: Math.max(0, partitionCount - scrollOffset),
         }),
     table(groups, (subset) => groupTable(subset, canvas), { share: 0.15 }),
-    eventPart(events, canvas),
+    eventPart(overview, canvas),
     logPart(logLines, canvas),
   ];
 }
@@ -122,11 +122,13 @@ function logPart(logLines: Content['logLines'], { paint, translate }: Canvas): P
 }
 
 /** The latest events, oldest first. */
-function eventPart(events: readonly EventOverview[], canvas: Canvas): Part {
+function eventPart({ events, nowMs }: Content['overview'], canvas: Canvas): Part {
   const { paint, translate, columns = 0 } = canvas;
   const draw = (subset: readonly EventOverview[]) => [
     paint.heading(translate(['What happened last'])),
-    ...(columns >= wideColumns ? subset.map((event) => eventLine(event, canvas)) : eventLines(subset, canvas)),
+    ...(columns >= wideColumns
+      ? subset.map((event) => eventLine(event, canvas))
+      : eventLines(subset, canvas, { shownClockMs: nowMs })),
   ];
   const shortenTo = (height: number) => {
     for (let from = Math.max(0, events.length - height + 1); from < events.length; from++) {

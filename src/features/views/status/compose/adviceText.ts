@@ -21,16 +21,12 @@ export function mistakeTexts(advice: ComposeAdvice): readonly Phrase[] {
   return advice.mistakes.map((mistake) => atItsLine(advice, mistake, mistake.text));
 }
 
-/**
- * The sentences about everything but mistakes.
- * @param isComplete false for a pipe. Its output is stable, so it gets only what release 1.1.0 printed as a mistake
- */
-export function remarkTexts(advice: ComposeAdvice, isComplete = true): readonly Phrase[] {
+/** The sentences about everything but mistakes. */
+export function remarkTexts(advice: ComposeAdvice): readonly Phrase[] {
   const { file, mistakes, notes, unknowns } = advice;
   const texts = notes
-    .filter(({ kind }) => (isComplete ? kind !== 'not-simulated' : kind === 'replication' || kind === 'address'))
+    .filter(({ kind }) => kind !== 'not-simulated')
     .map((note) => atItsLine(advice, note, ['Note: {0}', note.text]));
-  if (!isComplete) return texts;
   texts.push(...unknowns.map((unknown) => atItsLine(advice, unknown, ['Unknown: {0}', unknown.text])));
   const keys = notes.filter(({ kind }) => kind === 'not-simulated').map(({ setting }) => setting);
   if (keys.length > 0) texts.push(['{0}: {1}', file, ['kafka-lab does not simulate {0}', keys.join(', ')]]);
