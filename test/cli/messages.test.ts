@@ -85,7 +85,7 @@ test('status shows what clients wait for, and until when', async () => {
     'Broker 1 does not answer. Clients of 1 partition wait for a new leader. ' +
       'The cluster will notice it at 2026-01-01 00:00:09,000 UTC (in 9.0 s).',
   );
-  expect(dead).toContain('is in the ISR of 1 partition. So writes with acks=all wait.');
+  expect(dead).toContain('In 1 partition with other leaders, writes with acks=all wait for it.');
   await lastOutputOf('kafka-lab clock advance 9s');
   expect(await lastOutputOf('kafka-lab status')).not.toContain('does not answer');
 });

@@ -83,7 +83,7 @@ test.runIf(hasScript)('only a terminal gets the hint of a drill, and the mark of
     kafka-console-consumer --bootstrap-server localhost:9092 --topic orders --group g --from-beginning \\
       --max-messages 1 --command-property enable.auto.commit=false`);
   const lags = (await both('kafka-lab status')).map((text) => /^g +Empty +0 +(\S+)$/m.exec(text)?.[1]);
-  expect(lags).toEqual(['unknown', '0']);
+  expect(lags).toEqual(['unknown', 'unknown']);
   where.run('kafka-lab drill start 6 --seed 1');
   expect((await both('kafka-lab drill')).map((text) => text.includes('--broker-config'))).toEqual([true, false]);
   where.remove();

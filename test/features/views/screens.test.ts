@@ -60,19 +60,22 @@ test.each(['en', 'ko'])('with five causes, explain fits the screen in %s, and le
   for (const name of ['few-', 'tiny-0', 'orders-', 'max.message.bytes']) expect(all).toContain(name);
 });
 
-test('a terminal gets the summary of status last, and a cause above its effects. A pipe does not', async () => {
+test('status ends with its summary, and a cause stands above its effects, below the date', async () => {
   const { piped, show } = await clusterWith(1);
   for (const options of ['', '--all']) expect(await show(`kafka-lab status ${options}`)).toMatch(/no problems$/);
-  expect(await piped('kafka-lab status')).toMatch(/^Kafka 4/);
+  expect(await piped('kafka-lab status')).toMatch(/no problems\n$/);
   await piped('kafka-lab broker stop 1');
   await piped('kafka-lab clock advance 2d');
+  for (const run of [show, piped]) expect(await run('kafka-lab status')).toMatch(/events\)\n2026-01-01 UTC\n00:/);
   await piped('kafka-lab broker start 1');
-  expect(await show('kafka-lab events')).toMatch(/^00:00:00 \$ kafka-lab broker stop 1\n {2}orders-0: ISR shrinks/m);
-  expect(await show('kafka-lab events')).toMatch(/^2026-01-03 00:00:00 \$ kafka-lab broker start 1$/m);
+  for (const run of [show, piped]) {
+    const events = await run('kafka-lab events --all');
+    expect(events).toMatch(/^2026-01-01 UTC\n.*^00:00:00,000 \$ kafka-lab broker stop 1\n {2}\S/ms);
+    expect(events).toMatch(/^2026-01-03 UTC\n00:00:00,\d+ \$ kafka-lab broker start 1$/m);
+  }
   expect(await show('kafka-lab timeline')).toMatch(
     /\$ kafka-lab broker stop 1\n {2}orders-0 .* ISR \d,\d,\d -> \d,\d$/m,
   );
-  expect(await piped('kafka-lab events')).toMatch(/process stopped\n {4}2026-01-01 .* by kafka-lab broker stop 1\n/);
 });
 
 test('the command that a view offers shows all that it has left out', async () => {
@@ -153,10 +156,11 @@ test('every terminal folds repeated warnings, unless hints are off', async () =>
 });
 
 test("status names the way back while a lab hides the user's cluster", async () => {
-  const { piped, show } = await clusterWith(1);
+  const { piped, succeed } = await clusterWith(1);
+  const hint = async (options) => (await succeed('kafka-lab status', options)).err;
   await piped('kafka-lab lab start 1');
-  expect(await show('kafka-lab status')).toContain('lab 1. Back to your own cluster: kafka-lab lab quit');
-  expect(await piped('kafka-lab status')).not.toContain('lab quit');
+  expect(await hint({ showsOutput: true })).toContain('lab 1. Back to your own cluster: kafka-lab lab quit');
+  expect(await hint({ isTerminal: false })).toBe('');
   await piped('kafka-lab lab quit');
-  expect(await show('kafka-lab status')).not.toContain('Back to');
+  expect(await hint({ showsOutput: true })).not.toContain('Back to');
 });

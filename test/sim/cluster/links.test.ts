@@ -191,7 +191,7 @@ test.each([
   ['3.9-kraft', true],
   ['4.3-kraft', false],
 ] as const)('a voter that was isolated raises the epoch, unless it has pre-vote: %s', async (profile, epochRises) => {
-  const epoch = async () => Number(/\(epoch (\d+)\)/.exec(await console.ok('kafka-lab status'))![1]);
+  const epoch = async () => Number(/^Controller: .*\(epoch (\d+)\)/m.exec(await console.ok('kafka-lab status'))![1]);
   await console.ok(`kafka-lab init --seed 7 --profile ${profile}`, 'kafka-lab fault cut 103 controllers');
   await console.ok('kafka-lab clock advance 20s');
   expect(await epoch()).toBe(1);

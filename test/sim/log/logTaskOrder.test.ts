@@ -19,7 +19,7 @@ async function orderOfDeletions(advances: string[], release = thisRelease): Prom
     ...advances.map((time) => `kafka-lab clock advance ${time}`),
     'kafka-lab events --last 2',
   );
-  return events.match(/^t-\d(?=: records below)/gm)!;
+  return events.match(/(?<=^ {2})t-\d(?=: records below)/gm)!;
 }
 
 test('one check deletes in the order of the partitions, however many commands move the clock', async () => {

@@ -99,7 +99,7 @@ describe.each([
     const opened = watchConnections();
     await inCluster(async (run) => {
       opened.splice(0, opened.length, ...opened.filter(({ isOpen }) => isOpen));
-      for (const name of ['a', 'b']) await run(`${create(name)}; kafka-lab status`);
+      for (const name of ['a', 'b']) await run(`${create(name)}; kafka-lab broker list; kafka-lab events`);
       expect(await run(list)).toBe('a\nb\n');
       expect(opened).toMatchObject([{ isOpen: true }]);
       expect(opened[0]!.prepared).toEqual([...new Set(opened[0]!.prepared)]);

@@ -10,6 +10,7 @@ import { migrate } from '../../../src/storage/store/migrations';
 import { schema } from '../../../src/storage/store/schema';
 import { Sandbox } from '../../process/sandbox';
 import { failed } from '../../uncheckedFailures';
+import { withCausesAbove } from './oldEventText';
 
 /**
  * Cluster files of earlier schema versions, as [version, name]. facts/NAME.db.gz is the file. facts/NAME.txt has
@@ -151,7 +152,7 @@ describe.each(oldFiles)('a file of version %i (%s)', (version, name) => {
       .split(/^\$ /m)
       .slice(1);
     for (const commandWithOutput of recorded) {
-      const [command, ...lines] = commandWithOutput.trimEnd().split('\n');
+      const [command, ...lines] = withCausesAbove(commandWithOutput).trimEnd().split('\n');
       const { stdout, stderr } = sandbox.run(command!, { TZ: 'UTC' });
       // A stored command line names the temporary folder in which the file was created.
       const outputLines = stdout

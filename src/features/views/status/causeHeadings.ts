@@ -29,6 +29,11 @@ function wrapped(text: string, columns: number, isCommand: boolean): readonly st
   return parts.flatMap((part) => wrapWords(part, columns));
 }
 
+function commandOf(cause: Cause): string | undefined {
+  if ('words' in cause) return shellText(cause.words);
+  return cause.kind === 'told' && cause.by === 'command' ? cause.text : undefined;
+}
+
 export interface HeadingStyle {
   /** Each heading takes one row, and a command loses its address. */
   readonly isBrief?: boolean;
@@ -63,10 +68,10 @@ export class CauseHeadings {
     const dayRows = day === this.lastDay ? [] : [paint.faint(day)];
     this.last = next;
     this.lastDay = day;
-    const isCommand = cause !== undefined && 'words' in cause;
-    const text = isCommand ? `$ ${shellText(cause.words)}` : why;
+    const command = cause && commandOf(cause);
+    const text = command === undefined ? why : `$ ${command}`;
     const width = columns - time.length - 1;
-    const rows = this.style.isBrief ? [briefText(text, width)] : wrapped(text, width, isCommand);
+    const rows = this.style.isBrief ? [briefText(text, width)] : wrapped(text, width, command !== undefined);
     const indent = ' '.repeat(time.length);
     return [...dayRows, ...rows.map((row, at) => `${at === 0 ? paint.faint(time) : indent} ${paint.heading(row)}`)];
   }

@@ -191,7 +191,7 @@ test('a topic that is marked for deletion accepts no writes', async () => {
   for (const name of ['t', 't-0']) expect(await run(`explain ${name}`)).toContain('marked for deletion');
 });
 
-test('problems are named by their effects, but not in a pipe', async () => {
+test('problems are named by their effects', async () => {
   const { run, onTerminal } = await clusterWith('1', oneOffsetsPartition);
   await run('produce t a --transactional-id x', consume('--group g --from-beginning'));
   await run('controller stop 101 102', 'broker kill 2 3');
@@ -201,7 +201,7 @@ test('problems are named by their effects, but not in a pipe', async () => {
   expect(await run('explain')).toMatch(
     /no majority: .* The groups in \S+ cannot join .* The transactions in \S+ cannot/,
   );
-  expect(await run('status')).not.toContain('majority');
+  expect(await run('status')).toMatch(effects);
 });
 
 test('a topic shows its settings, its problems and a rack that its replicas share', async () => {

@@ -81,7 +81,7 @@ test('a live clock runs the action at its time, although no command runs then', 
   const user = await newUser('--seed 7 --clock live');
   await lab(user, 'broker kill 1 --after 20s');
   now.mockReturnValue(Date.UTC(2026, 0, 1, 0, 1));
-  expect(await lab(user, 'events')).toMatch(/killed\n.*00:00:20,000 UTC by kafka-lab broker kill 1 --after 20s/);
+  expect(await lab(user, 'events')).toMatch(/00:00:20,000 \$ kafka-lab broker kill 1 --after 20s\n.*killed\n/);
 });
 
 test('an impossible action changes nothing, and says why', async () => {

@@ -303,7 +303,7 @@ describe('the caption at rest', () => {
       'timer: in 20.0 s, it will run kafka-lab broker kill 1',
       expect.stringMatching(/^timer: in .+, it will run kafka-lab fault clear$/),
     ]);
-    expect((await console.run('kafka-lab events --last 1')).out).toContain('timer: is set');
+    expect((await console.run('kafka-lab events --last 1')).out).toContain('it will run kafka-lab fault clear');
   });
 });
 

@@ -16,9 +16,9 @@ it('the history shows a command as the user typed it, with quotes if the shell n
     `kafka-topics --bootstrap-server localhost:9092 --create --topic 'a' && ${typed} && kafka-lab broker stop "2"`,
   );
   const events = sandbox.run('kafka-lab events').stdout;
-  expect(events).toContain('by kafka-topics --bootstrap-server localhost:9092 --create --topic a');
-  expect(events).toContain('by kafka-lab broker stop 2');
-  expect(events).toContain('by kafka-lab init --profile 3.9-zk --seed 1 --force');
+  expect(events).toContain('$ kafka-topics --bootstrap-server localhost:9092 --create --topic a');
+  expect(events).toContain('$ kafka-lab broker stop 2');
+  expect(events).toContain('$ kafka-lab init --profile 3.9-zk --seed 1 --force');
   const db = new Database(sandbox.file, { readonly: true });
   const causes = db.prepare("SELECT data FROM cause WHERE data ->> 'kind' = 'command'").pluck().all() as string[];
   db.close();
