@@ -9,7 +9,11 @@ import { example } from './help';
 const loadRehearsals = () => import('../features/advice/rehearse/rehearse');
 
 function requireSafeOption(): Option {
-  return new Option('--require-safe', 'print the verdict, and exit with code 1 if it is "not safe" or "unknown"');
+  return new Option('--require-safe', 'exit with code 1 if the verdict is "not safe" or "unknown" (the default)');
+}
+
+function anyVerdictOption(): Option {
+  return new Option('--no-require-safe', 'exit with code 0 also if the verdict is "not safe" or "unknown"');
 }
 
 /**
@@ -35,8 +39,12 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
     ])
     .option('--all', 'print all lines of a long list')
     .addOption(requireSafeOption())
+    .addOption(anyVerdictOption())
     .addOption(formatOption())
-    .addHelpText('after', example('kafka-lab rehearse lose 3', 'kafka-lab rehearse lose 2 3 --format json'))
+    .addHelpText(
+      'after',
+      example('kafka-lab rehearse lose 3', 'kafka-lab rehearse lose 2 3 --no-require-safe --format json'),
+    )
     .action(async (ids: readonly number[], options: LossOptions) =>
       (await loadRehearsals()).rehearseLoss(context, ids, options),
     );
@@ -48,6 +56,7 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
     .option('--safe-order', 'choose the order: lagging brokers first, the controller last')
     .option('--all', 'print all lines of a long list')
     .addOption(requireSafeOption())
+    .addOption(anyVerdictOption())
     .addOption(formatOption())
     .addHelpText(
       'after',
@@ -69,6 +78,7 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
     .option('--additional', 'start the plan although another reassignment is running')
     .option('--all', 'print all lines of a long list')
     .addOption(requireSafeOption())
+    .addOption(anyVerdictOption())
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab rehearse reassign plan.json --throttle 50000000'))
     .action(async (plan: string, options: RehearseOptions & ReassignOptions) =>

@@ -72,9 +72,9 @@ try {
   // After a check, each command reads all logs until one stores the clock. Without the wait, chance would decide that.
   await sleep(checkIntervalMs);
   await measure('copy', describeOne);
-  await measure('copy', 'kafka-lab rehearse lose 3');
-  await measure('copy', 'kafka-lab rehearse reassign plan.json --throttle 50000000');
-  await measure('copy', 'kafka-lab rehearse restart {100..129}');
+  await measure('copy', 'kafka-lab rehearse lose 3 --no-require-safe');
+  await measure('copy', 'kafka-lab rehearse reassign plan.json --throttle 50000000 --no-require-safe');
+  await measure('copy', 'kafka-lab rehearse restart {100..129} --no-require-safe');
   await measure('copy', 'kafka-lab clock manual');
   await measure('copy', describeOne);
   await measure('home', fixedWork);

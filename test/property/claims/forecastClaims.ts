@@ -96,7 +96,7 @@ async function judgeSameRepairs({ cluster, answer, expect }: PartitionHearing, o
 export async function judgeRehearsal({ cluster, status, expect, skip, watch }: Hearing): Promise<void> {
   const { leader, answers, topic, partition } = cluster.state();
   if (!answers) return;
-  const { out, exitCode } = await cluster.run(`kafka-lab rehearse lose ${leader} --format json`);
+  const { out, exitCode } = await cluster.run(`kafka-lab rehearse lose ${leader} --no-require-safe --format json`);
   if (status.zooKeeperFailure) return expect('nothing is rehearsed without ZooKeeper', exitCode !== 0, out);
   if (exitCode !== 0) return skip('the rehearsal is refused');
   const refusing = /already fail or wait in [^:]*: ([^"]*)/.exec(out)?.[1]?.split(', ') ?? [];

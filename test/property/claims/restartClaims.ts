@@ -8,7 +8,7 @@ export async function judgeRestart(hearing: Hearing): Promise<void> {
   const { cluster, status, expect, skip } = hearing;
   const { leader, answers } = cluster.state();
   if (!answers) return;
-  const { out, exitCode } = await cluster.run(`kafka-lab rehearse restart ${leader}`);
+  const { out, exitCode } = await cluster.run(`kafka-lab rehearse restart ${leader} --no-require-safe`);
   if (exitCode !== 0) return skip('the rehearsal is refused');
   const text = out.replaceAll(/\s+/g, ' ');
   if (text.includes('when the throttled replicas have caught up')) await judgeThrottle(hearing, text);

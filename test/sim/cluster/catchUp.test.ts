@@ -135,7 +135,8 @@ test('status and explain name it, and call it no fault', async () => {
 test('a rehearsal waits after each start, and does not count on a broker that is catching up', async () => {
   await startBehind();
   await lab('clock advance 44s');
-  for (const action of ['restart', 'lose 2']) expect(await lab(`rehearse ${action}`)).toContain('not safe');
+  for (const action of ['restart', 'lose 2'])
+    expect(await lab(`rehearse ${action} --no-require-safe`)).toContain('not safe');
   await lab('settle', 'replication catch-up 5m');
   expect(await lab('rehearse restart')).toContain('under min ISR when these brokers restart: 1, 2, 3');
 });

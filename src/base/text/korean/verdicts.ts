@@ -43,8 +43,6 @@ export const verdictSentences = {
     '죽었는지 연결만 끊겼는지 사본에서는 알 수 없는 브로커: {0}. 먼저 복구하세요.',
   'The real cluster was reassigning {0}. The copy does not know whether that has finished.':
     '실제 클러스터는 {0}{을/를} 재할당하던 중이었습니다. 끝났는지는 사본에서 알 수 없습니다.',
-  '"safe" assumes that most controllers run. Check it: {0}':
-    '"안전함"은 컨트롤러 과반수가 실행 중이라고 가정한 판정입니다. 확인하려면: {0}',
   'Verdict: safe': '판정: 안전함',
   'Verdict: not safe': '판정: 안전하지 않음',
   'Verdict: unknown': '판정: 알 수 없음',
@@ -52,10 +50,6 @@ export const verdictSentences = {
     '실제 클러스터에서 다음 명령을 실행하고, 그 출력을 넣어 사본을 다시 만드세요:',
   'Writes with acks=all already fail or wait in {0}: {1}': '{0}에서 acks=all 쓰기가 이미 실패하거나 대기 중입니다: {1}',
   '{0} cannot reach broker {1}: {2}': '{0}{이/가} 브로커 {1}에 연결할 수 없습니다: {2}',
-  'Broker {0} is cut off from the controller': '브로커 {0}{과/와} 컨트롤러의 연결이 끊겨 있습니다',
-  'Broker {0} runs, but has no session': '브로커 {0}{은/는} 실행 중이지만 세션이 없습니다',
-  'Broker {0} is a slow follower': '브로커 {0}{은/는} 복제가 느린 팔로워입니다',
-  'A disk of broker {0} is full': '브로커 {0}의 디스크가 가득 찼습니다',
   'A link of broker {0} is slow': '브로커 {0}의 네트워크 연결이 느립니다',
   'The reassignment of {0} is unfinished. It must finish before broker {1} restarts.':
     '{0}의 재할당이 끝나지 않았습니다. 재할당이 끝난 뒤에 브로커 {1}{을/를} 재시작하세요.',
@@ -77,8 +71,6 @@ export const verdictSentences = {
     '레플리카가 없는 브로커는 kafka-topics 출력에 나오지 않습니다',
   'If broker {0} exists, add the output of {1} to a new copy, or add a broker to this copy: {2}':
     '브로커 {0}{이/가} 실제로 있다면 {1} 출력을 넣어 사본을 다시 만들거나 이 사본에 브로커를 추가하세요: {2}',
-  'print the verdict, and exit with code 1 if it is "not safe" or "unknown"':
-    '판정을 출력하고, "안전하지 않음"이나 "알 수 없음"이면 종료 코드 1로 끝냅니다',
   'broker {0} was outside the ISR when the cluster was copied':
     '클러스터를 복사할 때 브로커 {0}{이/가} ISR에 없었습니다',
   'This was so when the real cluster was copied. The copy does not know why.':
@@ -105,4 +97,9 @@ export const verdictSentences = {
   'kafka-server-stop has stopped every broker of the machine: {0}. It ignores a plain id.':
     'kafka-server-stop이 이 서버의 브로커를 모두 종료했습니다: {0}. 뒤에 적은 숫자는 무시됩니다.',
   "kafka-lab's drawing:": 'kafka-lab이 그린 그림:',
+  'An existing problem: {0}': '이미 있는 문제: {0}',
+  'exit with code 1 if the verdict is "not safe" or "unknown" (the default)':
+    '판정이 "안전하지 않음"이나 "알 수 없음"이면 종료 코드 1로 끝냅니다(기본값)',
+  'exit with code 0 also if the verdict is "not safe" or "unknown"':
+    '판정이 "안전하지 않음"이나 "알 수 없음"이어도 종료 코드 0으로 끝냅니다',
 } as const;

@@ -30,7 +30,7 @@ import { lastJoinMs } from './joinTimes';
 import { brokerRisks } from './risks';
 import { withTemporaryCopy } from './temporaryCopy';
 import { type Follower, listsThrottledReplicas, slowestFollower, throttleRisks } from './throttles';
-import { type Judgement, judge, quorumLagUnknowns, type Unknown, unknownsOf } from './verdict';
+import { type Judgement, judge, quorumLagUnknowns, stallUnknown, type Unknown, unknownsOf } from './verdict';
 
 // kafka-reassign-partitions executes the plan on a temporary copy. The rule of throttles gives its duration.
 
@@ -112,16 +112,17 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
           );
           // --throttle replaces the rates that the brokers have now.
           const keepsThrottles = !throttle && listsThrottledReplicas(view);
-          const slowest = keepsThrottles
-            ? slowestFollower(view, traffic.plannedMoves.flatMap(newFollowers))
-            : undefined;
+          const followers = traffic.plannedMoves.flatMap(newFollowers);
+          const slowest = keepsThrottles ? slowestFollower(view, followers) : undefined;
           const faults = [...brokerRisks(view, (id) => ids.has(id)), ...throttleRisks([slowest])];
           const knowledge = knowledgeOf(view);
           const unknowns = [
             ...unknownsOf(knowledge, keepsThrottles && !additional ? ['racks', 'throttles'] : ['racks']),
             ...quorumLagUnknowns(view, []),
           ];
-          const isLow = !!throttle && traffic.brokers.length > 0 && canBeUsedUpByWrites(view, throttle);
+          // The real partitions may have records of which a copy knows nothing.
+          const hasData = traffic.brokers.length > 0 || (!!knowledge && followers.length > 0);
+          const isLow = !!throttle && hasData && canBeUsedUpByWrites(view, throttle);
           const isTiny = throttle !== null && canBeUsedUp(view, throttle);
           const begin = { nowMs: view.nowMs, offset: view.past.nextOffset() };
           return { server: reachableServer(view), begin, isLow, isTiny, knowledge, faults, unknowns, ...traffic };
@@ -169,8 +170,9 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
     // A tiny throttle is part of the trial, so its time would count twice.
     const wait = late && isComplete && !isTiny && waitMs >= minWaitMs && { durationMs: waitMs, text: late.reason };
     const durationMs = isComplete && copyMs !== null ? Math.max(copyMs, wait ? waitMs + late.copyMs : 0) : null;
-    const judgement = judgePlan(!isComplete || partitions.some(isWeakened), faults, unknowns, wrongLogDirs, knowledge);
     const canStall = isComplete && isLow;
+    if (canStall) unknowns.push(stallUnknown);
+    const judgement = judgePlan(!isComplete || partitions.some(isWeakened), faults, unknowns, wrongLogDirs, knowledge);
     return {
       isComplete,
       ...(canStall && { canStall }),

@@ -8,10 +8,6 @@ import { limitedTable, sentenceLines } from './layout';
 import type { Move, Reassignment } from './reassign';
 import { paintIfSafe } from './verdict';
 
-const stallWarning: Phrase = [
-  'Writes to any topic can use up such a low throttle, and then the move never ends. Use a higher one',
-];
-
 /**
  * Describes what a reassignment plan does: a summary, a table of the brokers' traffic, and a table of the partitions.
  * Partitions with a problem come first.
@@ -29,9 +25,8 @@ export function* reassignLines(result: Reassignment, canvas: Canvas, showAll: bo
       countPhrase(partitions.length, 'partition'),
       bytes,
     ];
-    yield* sentenceLines(canvas, summary, canStall ? paint.warning : paintIfSafe(result.judgement, canvas));
+    yield* sentenceLines(canvas, summary, paintIfSafe(result.judgement, canvas));
     yield* sentenceLines(canvas, durationOrHint(result));
-    if (canStall) yield* sentenceLines(canvas, stallWarning, paint.warning);
     const weakened = countPhrase(problemMoves.length, 'partition');
     if (problemMoves.length > 0) yield* sentenceLines(canvas, ['{0} less safe afterwards', weakened], paint.warning);
   } else {

@@ -1,6 +1,5 @@
 import { printEnvelope } from '../../../base/text/envelope';
 import type { Phrase } from '../../../base/text/phrase';
-import { knowledgeOf } from '../../../sim/model/knowledge';
 import { hasProcess, isBroker } from '../../../sim/model/liveness';
 import type { ClusterView } from '../../../sim/model/turn';
 import { zooKeeperFailureOf, zooKeeperProblem } from '../../../sim/story/zooKeeperFailure';
@@ -52,7 +51,7 @@ export async function rehearseLoss(context: CliContext, ids: readonly number[], 
       partitions: outages.values(),
     });
   else {
-    printResult(context, canvas, options, judgement, lossLines(loss, canvas, options.all === true));
+    printResult(context, canvas, judgement, lossLines(loss, canvas, options.all === true));
     if (onlyCopies.length > 0) printHint(context, onlyCopyText(loss.brokers, onlyCopies));
     else if (judgement.verdict === 'safe') printHint(context, ['This is safe only for producers with acks=all.']);
   }
@@ -99,7 +98,7 @@ export async function rehearseRestart(
     });
   else {
     if (safeOrder) for (const line of orderLines(result, canvas)) context.out(line);
-    printResult(context, canvas, options, judgement, restartLines(result, canvas, all));
+    printResult(context, canvas, judgement, restartLines(result, canvas, all));
     if (result.resumeFirst) warnOfLoss(context, [resumeText(result.resumeFirst)]);
     const { view } = context.open();
     for (const disk of result.startFirst.flatMap((id) => fullDisk(view, view.node(id)!) ?? []))
@@ -127,37 +126,19 @@ export async function rehearseReassignment(
       partitions: partitions.values(),
     });
   else {
-    printResult(context, canvas, options, judgement, reassignLines(result, canvas, options.all === true));
+    printResult(context, canvas, judgement, reassignLines(result, canvas, options.all === true));
     if (judgement.verdict === 'safe') printHint(context, ['This is safe only for producers with acks=all.']);
   }
   if (!result.isComplete || result.wrongLogDirs.length > 0) throw new CheckFailed();
   exitUnlessSafe(options, judgement);
 }
 
-/**
- * Prints the verdict and then the result. People keep snapshots of the output for simulated clusters, so there the
- * verdict is printed only on request, or if it has a reason that the result does not show.
- */
-function printResult(
-  context: CliContext,
-  canvas: Canvas,
-  { requireSafe }: RehearseOptions,
-  judgement: Judgement,
-  lines: Iterable<string>,
-): void {
-  const { view } = context.open();
-  const knowledge = knowledgeOf(view);
-  const hasVerdict = requireSafe || judgement.risks.length > 0 || knowledge !== undefined;
-  if (hasVerdict) for (const line of verdictLines(judgement, canvas)) context.out(line);
+function printResult(context: CliContext, canvas: Canvas, judgement: Judgement, lines: Iterable<string>): void {
+  for (const line of verdictLines(judgement, canvas)) context.out(line);
   for (const line of lines) context.out(line);
-  // The last active controller answers the other tools even after it has lost its majority.
-  if (judgement.verdict === 'safe' && knowledge?.facts.quorum === 'assumed' && view.controller.quorum.brokersUseKraft) {
-    const check = 'kafka-metadata-quorum describe --replication';
-    printHint(context, ['"safe" assumes that most controllers run. Check it: {0}', check]);
-  }
 }
 
-function exitUnlessSafe({ requireSafe }: RehearseOptions, { verdict }: Judgement): void {
+function exitUnlessSafe({ requireSafe = true }: RehearseOptions, { verdict }: Judgement): void {
   if (requireSafe && verdict !== 'safe') throw new CheckFailed();
 }
 

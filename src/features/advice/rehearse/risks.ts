@@ -5,14 +5,13 @@ import { requiredIsrSize } from '../../../sim/log/replication';
 import { catchingUpUntilMs } from '../../../sim/model/catchUp';
 import type { ClusterNode } from '../../../sim/model/cluster';
 import { isStillStarting, roundTripMs } from '../../../sim/model/linkedNodes';
-import { isBroker, isConsideredAlive, servingBrokerIds } from '../../../sim/model/liveness';
+import { isBroker, servingBrokerIds } from '../../../sim/model/liveness';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../sim/model/turn';
 import { clientPhrases, Reachability } from '../../../sim/story/reachability';
 import { clientPlace } from '../../../storage/sessions/clientPlace';
 import { confirmsWrites } from '../../common/obstacles/blockedWrites';
 import { fullDisk, missedDecisions, sessionObstacle, slowFollower } from '../../common/obstacles/nodeObstacles';
-import { type Obstacle, type Wordings, worded } from '../../common/obstacles/obstacle';
 
 // A risk is a problem that exists before a rehearsal. The rehearsal has no steady traffic and no clients, so it would
 // not notice that a follower is slow, or that clients cannot reach a new leader.
@@ -63,19 +62,6 @@ export function outageRisks({ refusing }: PartitionSurvey): readonly Phrase[] {
   return [['Writes with acks=all already fail or wait in {0}: {1}', count, firstNames(refusing)]];
 }
 
-const wordings: Wordings = {
-  'full-disk': (_, { nodes: [id] }) => ['A disk of broker {0} is full', id!],
-  joining: sessionRisk,
-  'blocked-heartbeats': sessionRisk,
-  'missed-decisions': sessionRisk,
-  'slow-follower': (_, { nodes: [id] }) => ['Broker {0} is a slow follower', id!],
-};
-
-function sessionRisk(view: ClusterView, { nodes: [id] }: Obstacle): Phrase {
-  const hasSession = isConsideredAlive(view.node(id!)!);
-  return [hasSession ? 'Broker {0} is cut off from the controller' : 'Broker {0} runs, but has no session', id!];
-}
-
 /** The faults of the running brokers that `isAffected` selects, one sentence for each broker. */
 export function brokerRisks(view: StoredCluster, isAffected: (id: number) => boolean): readonly Phrase[] {
   const reachability = new Reachability(view);
@@ -84,19 +70,21 @@ export function brokerRisks(view: StoredCluster, isAffected: (id: number) => boo
   // Checking every pair of many brokers is slow, and needless without a fault or an unusual address.
   const canLinksFail = view.cuts().length + view.delays().length > 0 || !reachability.addresses.areAllDefaultLocalhost;
   const peers = canLinksFail ? brokers : [];
-  const obstacleOf = (broker: ClusterNode): Obstacle | undefined => {
+  const riskOf = (broker: ClusterNode): Phrase | undefined => {
     const { id } = broker;
-    const unreachable = (from: Phrase, problem: Phrase): Obstacle => ({
-      kind: 'unreachable',
-      nodes: [id],
-      text: ['{0} cannot reach broker {1}: {2}', from, id, problem],
-    });
+    const unreachable = (from: Phrase, problem: Phrase): Phrase => [
+      '{0} cannot reach broker {1}: {2}',
+      from,
+      id,
+      problem,
+    ];
     const place = clientPlace();
     const clientProblem = !isStillStarting(view, broker) && reachability.whyUnreachable(place, broker);
     if (clientProblem) return unreachable(clientPhrases[place], clientProblem);
-    if (!serving.has(id)) return sessionObstacle(view, broker) ?? missedDecisions(id);
-    const fault = slowFollower(view, id) ?? fullDisk(view, broker);
-    if (fault) return fault;
+    const obstacle = serving.has(id)
+      ? (slowFollower(view, id) ?? fullDisk(view, broker))
+      : (sessionObstacle(view, broker) ?? missedDecisions(id));
+    if (obstacle) return ['An existing problem: {0}', obstacle.text];
     const others = peers.filter((peer) => peer !== broker);
     for (const peer of others) {
       const problem = reachability.whyUnreachable(peer, broker);
@@ -104,10 +92,9 @@ export function brokerRisks(view: StoredCluster, isAffected: (id: number) => boo
     }
     const isSlow = (from: number | 'clients') => roundTripMs(view, from, id) >= slowRoundTripMs;
     if (!isSlow('clients') && !others.some((peer) => isSlow(peer.id))) return undefined;
-    return { kind: 'delay', nodes: [id], text: ['A link of broker {0} is slow', id] };
+    return ['A link of broker {0} is slow', id];
   };
-  const obstacles = brokers.map(obstacleOf).filter((obstacle) => obstacle !== undefined);
-  return obstacles.map((obstacle) => worded(wordings, view, obstacle));
+  return brokers.map(riskOf).filter((risk) => risk !== undefined);
 }
 
 /** A simulated broker may catch up just in time to replace a lost one. An operator cannot count on that. */

@@ -4,8 +4,8 @@ import { voters } from '../../../sim/cluster/kraft/quorum';
 import { killNode, startNode, stopNode } from '../../../sim/cluster/nodes';
 import type { CommandCause } from '../../../sim/model/causes';
 import { type ClusterNode, noLeader } from '../../../sim/model/cluster';
-import { type FactKind, knowledgeOf } from '../../../sim/model/knowledge';
-import { isBroker, isController, servingBrokerIds } from '../../../sim/model/liveness';
+import { knowledgeOf } from '../../../sim/model/knowledge';
+import { isBroker, servingBrokerIds } from '../../../sim/model/liveness';
 import type { ClusterView } from '../../../sim/model/turn';
 import { changeNodes, leadsPartitions, waitForCatchUp, waitForShutdown } from '../../../sim/operations/nodes';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
@@ -102,10 +102,7 @@ export function loseBrokers(session: ClusterSession, cause: CommandCause, broker
   return session.read((view) => {
     const hasController = view.controller.isAvailable(view);
     const outages = worstFirst(tracker.outagesSinceLastCall(view));
-    const unknowns = [
-      ...unknownsOf(knowledgeOf(view), controllerFacts(view, brokers)),
-      ...quorumLagUnknowns(view, brokers),
-    ];
+    const unknowns = [...unknownsOf(knowledgeOf(view), ['controllerRoles']), ...quorumLagUnknowns(view, brokers)];
     const judgement = judge(!hasController || outages.some(isWorseThanElection), risks, unknowns, writes.risks);
     return { brokers, hasController, outages, judgement, onlyCopies: survey.onlyCopies };
   });
@@ -115,12 +112,6 @@ export function loseBrokers(session: ClusterSession, cause: CommandCause, broker
 function isWorseThanElection(outage: Outage): boolean {
   const { withoutLeaderMs, belowMinIsrMs, waitsForDead, lostRecords, hasUncleanElection } = outage;
   return withoutLeaderMs === null || belowMinIsrMs !== 0 || waitsForDead || lostRecords > 0 || hasUncleanElection;
-}
-
-/** The facts about controllers that matter if these brokers stop. The quorum matters only if one of them votes. */
-function controllerFacts(view: ClusterView, brokers: readonly number[]): readonly FactKind[] {
-  const hasVoter = brokers.some((id) => isController(view.node(id)!));
-  return hasVoter ? ['controllerRoles', 'quorum'] : ['controllerRoles'];
 }
 
 function canHaveController(view: ClusterView): boolean {
@@ -243,10 +234,7 @@ export function restartBrokers(
     if (waitFor.length > 0)
       risks.push(['Broker {0} is still catching up. Wait until it is in sync.', waitFor.join(', ')]);
     const unknowns = [
-      ...unknownsOf(knowledge, [
-        ...controllerFacts(view, restartOrder),
-        ...(mayBeThrottled ? ['throttles' as const] : []),
-      ]),
+      ...unknownsOf(knowledge, mayBeThrottled ? ['controllerRoles', 'throttles'] : ['controllerRoles']),
       ...quorumLagUnknowns(view, restartOrder),
       ...absentBrokerUnknowns(knowledge?.absentBrokers.filter((id) => !ids.includes(id)) ?? []),
       ...finishedMoveUnknowns(hasMoves ? 0 : (knowledge?.movingPartitions ?? 0)),

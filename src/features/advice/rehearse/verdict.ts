@@ -7,9 +7,16 @@ import { commandsThatPrint, earlierReleaseText, unreadFactText } from '../../../
 import type { Canvas } from '../../common/command/printing/canvas';
 import { wrapText } from './layout';
 
-/** Something that a verdict depends on, and that the copy of a real cluster does not know. */
+/** Something that a verdict depends on, and that the rehearsal does not know. */
 export interface Unknown {
-  readonly fact: FactKind | 'absentBrokers' | 'laggingBrokers' | 'quorumLag' | 'movingPartitions' | 'earlierRelease';
+  readonly fact:
+    | FactKind
+    | 'absentBrokers'
+    | 'laggingBrokers'
+    | 'quorumLag'
+    | 'movingPartitions'
+    | 'earlierRelease'
+    | 'writeRate';
   readonly text: Phrase;
   /** The commands that print the fact on the real cluster. */
   readonly commands: readonly string[];
@@ -38,8 +45,11 @@ export function judge(
   return { verdict: unknowns.length > 0 ? 'unknown' : 'safe', risks, unknowns };
 }
 
-/** The facts that every verdict depends on. The list of reassignments also proves that a controller runs. */
-const basicFacts: readonly FactKind[] = ['wholeSource', 'topics', 'brokers', 'minIsr', 'reassignments'];
+/**
+ * The facts that every verdict depends on. The last active controller answers the other tools even after it has lost
+ * its majority, so only `quorum` shows that leaders can be elected.
+ */
+const basicFacts: readonly FactKind[] = ['wholeSource', 'topics', 'brokers', 'minIsr', 'reassignments', 'quorum'];
 
 /**
  * What a copy would have to know for a verdict, but does not know.
@@ -111,6 +121,13 @@ export function finishedMoveUnknowns(count: number): readonly Unknown[] {
   ];
   return [{ fact: 'movingPartitions', text, commands: commandsThatPrint('reassignments') }];
 }
+
+/** A rehearsal has no producers, so it cannot show whether they leave anything of a low throttle. */
+export const stallUnknown: Unknown = {
+  fact: 'writeRate',
+  text: ['Writes to any topic can use up such a low throttle, and then the move never ends. Use a higher one'],
+  commands: [],
+};
 
 /** The fields for `--format json`, which is never translated. */
 export function judgementData({ verdict, risks, unknowns }: Judgement) {

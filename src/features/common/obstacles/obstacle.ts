@@ -55,7 +55,7 @@ export type Removal =
 /** One entry for each kind. A new kind does not compile until each such table handles it. */
 export type ObstacleTable<Entry> = Readonly<Record<ObstacleKind, Entry>>;
 
-/** The kinds that a command words in its own way, because pipes keep their released sentences. */
+/** The kinds for which a command has a sentence of its own, such as one that adds the cause. */
 export type Wordings = Partial<ObstacleTable<(view: StoredCluster, obstacle: Obstacle) => Phrase>>;
 
 export function worded(wordings: Wordings, view: StoredCluster, obstacle: Obstacle): Phrase {

@@ -104,7 +104,9 @@ test('a rehearsal knows that a starting broker can become the leader', async () 
     'kafka-lab broker start 3 --no-wait',
     'kafka-lab clock advance 3s',
   );
-  const { offline, partitions } = JSON.parse(await lab.ok('kafka-lab rehearse lose 2 --format json')).data;
+  const { offline, partitions } = JSON.parse(
+    await lab.ok('kafka-lab rehearse lose 2 --no-require-safe --format json'),
+  ).data;
   expect([offline, partitions[0].nextLeader]).toEqual([0, 3]);
 });
 

@@ -7,13 +7,13 @@ test('a terminal names the conditions of "safe", and the only copy', async () =>
   const { succeed } = terminalFolder();
   await succeed('kafka-lab init --seed 7');
   await succeed(`${create} orders --replica-assignment 1:2:3`);
-  const hintsOf = async (words) => (await succeed(`kafka-lab rehearse ${words}`)).hints.join('\n');
+  const hintsOf = async (words) => (await succeed(`kafka-lab rehearse ${words} --no-require-safe`)).hints.join('\n');
   expect(await hintsOf('lose 3')).toContain('only for producers with acks=all');
   expect(await hintsOf('restart')).toContain('wait for the full ISR after each broker');
   await succeed(`${create} single --replica-assignment 3,1`);
   expect(await hintsOf('lose 3')).toContain('Broker 3 has the only copy in sync of single-0.');
   expect(await hintsOf('restart')).toBe('');
-  expect((await succeed('kafka-lab rehearse lose 3', { isTerminal: false })).err).toBe('');
+  expect((await succeed('kafka-lab rehearse lose 3 --no-require-safe', { isTerminal: false })).err).toBe('');
 });
 
 test('rehearse lose --rack kills the brokers of a rack', async () => {
@@ -39,7 +39,7 @@ test('a lagging replica takes over if it is in the ELR', async () => {
   await succeed('kafka-lab fault cut 1 2');
   for (const topic of ['eligible', 'behind']) await succeed(`kafka-lab produce ${topic} a --acks 1`);
   await succeed('kafka-lab clock advance 1m');
-  expect((await data('kafka-lab rehearse lose 1')).partitions).toMatchObject([
+  expect((await data('kafka-lab rehearse lose 1 --no-require-safe')).partitions).toMatchObject([
     { topic: 'behind', withoutLeaderMs: null, nextLeader: null },
     { topic: 'eligible', withoutLeaderMs: 9000, nextLeader: 2, isrSize: 1 },
   ]);
@@ -65,7 +65,7 @@ test('a rolling restart names a wait only for the brokers that have something to
 test('a rolling restart gives the time at which a lagging broker is in sync', async () => {
   const setUp = ['init --seed 7', `${create} pay --replica-assignment 2:1:3`, 'replication catch-up 2m'];
   const { text, data, succeed, run } = await clusterAfter(...setUp, 'broker stop 2', 'broker start 2');
-  const { inSyncMs, durationMs } = (await data('kafka-lab rehearse restart')).waitedFor;
+  const { inSyncMs, durationMs } = (await data('kafka-lab rehearse restart --no-require-safe')).waitedFor;
   expect(inSyncMs).toBeLessThan(durationMs);
   expect(await text('rehearse restart')).toContain(`In sync again after ${(inSyncMs / 1000).toFixed(1)} s: broker 2.`);
   await succeed(`kafka-lab clock advance ${inSyncMs - 1}ms`);
@@ -104,7 +104,7 @@ test('a plan is not safe if it adds a replica to a used rack while another rack 
   const { write, text, data } = await clusterAfter(...racks, `${create} pay --replica-assignment 1`);
   write('plan.json', planOf([1, 2]));
   expect(await text('rehearse reassign plan.json')).toContain('two replicas in one rack, while another has none');
-  expect((await data('kafka-lab rehearse reassign plan.json')).verdict).toBe('not safe');
+  expect((await data('kafka-lab rehearse reassign plan.json --no-require-safe')).verdict).toBe('not safe');
   write('plan.json', planOf([1, 3]));
   expect((await data('kafka-lab rehearse reassign plan.json')).verdict).toBe('safe');
 });
@@ -124,7 +124,10 @@ test('a terminal says that a broker to start needs free space first, and keeps a
   await succeed(`${create} pay --replica-assignment 1:2:3:4 --config min.insync.replicas=2`);
   for (const line of ['fault fill-disk 3', 'produce pay a', 'fault pause 4', 'clock advance 1m'])
     await succeed(`kafka-lab ${line}`);
-  const { out, err } = await succeed('kafka-lab rehearse restart', { showsOutput: true, shownColumns: 80 });
+  const { out, err } = await succeed('kafka-lab rehearse restart --no-require-safe', {
+    showsOutput: true,
+    shownColumns: 80,
+  });
   expect(out).toContain('kafka-lab fault resume 4');
   await succeed(/kafka-lab fault clear 3/.exec(err)![0]);
   await succeed('kafka-lab broker start 3');

@@ -2,14 +2,16 @@ import { expect, test } from 'vitest';
 import { terminalFolder } from '../explain/terminalFolder';
 
 test('a rehearsal promises no end if writes can use up the throttle', async () => {
-  const { succeed, write } = terminalFolder();
+  const { run, succeed, write } = terminalFolder();
   await succeed('kafka-lab init --seed 7');
   await succeed('kafka-topics --bootstrap-server localhost:9092 --create --topic t --replica-assignment 1:2');
   await succeed('kafka-lab produce t tea');
   write('plan.json', JSON.stringify({ version: 1, partitions: [{ topic: 't', partition: 0, replicas: [1, 3] }] }));
-  const rehearse = async (rest: string) =>
-    (await succeed(`kafka-lab rehearse reassign plan.json --throttle ${rest}`)).out;
-  expect(await rehearse('500')).toMatch(/Without writes, the plan completes.*Writes to any topic/s);
-  expect(JSON.parse(await rehearse('500 --format json')).data.canStall).toBe(true);
-  expect(await rehearse('1000000')).toContain('The plan completes');
+  const rehearse = (rest: string) => run(`kafka-lab rehearse reassign plan.json --throttle ${rest}`);
+  expect(await rehearse('500')).toMatchObject({
+    out: expect.stringMatching(/^Verdict: unknown\n- Writes to any topic.*Without writes, the plan completes/s),
+    exitCode: 1,
+  });
+  expect(JSON.parse((await rehearse('500 --format json')).out).data.canStall).toBe(true);
+  expect(await rehearse('1000000')).toMatchObject({ out: expect.stringContaining('The plan completes'), exitCode: 0 });
 });

@@ -67,7 +67,7 @@ describe.each(profiles)('kafka-lab rehearse in %s', (profile, sessionMs) => {
       ['moved-0', sessionMs, 2],
     ]);
     const { stdout } = sandbox.run('kafka-lab rehearse lose 3');
-    expect(stdout).toMatch(/^If broker 3 dies:\n2 partitions offline until a broker returns\n/);
+    expect(stdout).toMatch(/^Verdict: not safe\nIf broker 3 dies:\n2 partitions offline until a broker returns\n/);
     expect(stdout).toMatch(/\nsingle +0, 2 +until a broker returns +- +offline\n/);
     expect(readFileSync(sandbox.file).equals(before)).toBe(true);
     // When the broker is really killed, the predicted partitions are offline.
@@ -119,7 +119,9 @@ describe.each(profiles)('kafka-lab rehearse in %s', (profile, sessionMs) => {
       expect(topic === 'single' ? withoutLeaderMs : belowMinIsrMs).toBeGreaterThan(0);
       if (topic === 'strict') expect(withoutLeaderMs).toBe(0);
     }
-    expect(sandbox.run('kafka-lab rehearse restart').stdout).toMatch(/^Restart of broker 1: 1 partition interrupted\n/);
+    expect(sandbox.run('kafka-lab rehearse restart').stdout).toMatch(
+      /^Verdict: not safe\nRestart of broker 1: 1 partition interrupted\n/,
+    );
   });
 });
 

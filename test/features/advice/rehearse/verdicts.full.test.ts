@@ -4,7 +4,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import Database from 'better-sqlite3';
 import { afterEach, describe, expect, test } from 'vitest';
 import { canMountDisks, Sandbox } from '../../../process/sandbox';
-import { terminalFolder } from '../explain/terminalFolder';
 
 const sandbox = new Sandbox();
 afterEach(() => sandbox.remove());
@@ -151,34 +150,18 @@ describe('a lagging voter', () => {
     expect(unknownFacts('lose 1')).toEqual(unknowns);
   });
 
-  test('cannot be ruled out without the quorum', () => {
-    simulate('--combined');
+  test.each(['--combined', '--controllers 3'])('cannot be ruled out without the quorum, with %s', (options) => {
+    simulate(options);
     copyWithAllFacts(() => '');
-    expect(unknownFacts('lose 1')).toEqual(['quorum']);
-  });
-
-  test('is named on a terminal if "safe" assumes that separate controllers run', async () => {
-    const { succeed, write } = terminalFolder();
-    const textOf = async (command) => (await succeed(command, { isTerminal: false })).out;
-    await succeed('kafka-lab init --seed 7');
-    await succeed(`kafka-topics ${server} --create --topic a --replica-assignment 1:2:3`);
-    const commands = ['kafka-topics', 'kafka-configs --all --entity-type brokers', 'kafka-log-dirs'];
-    for (const [at, command] of commands.entries()) write(`${at}.txt`, await textOf(`${command} ${server} --describe`));
-    write('quorum.txt', await textOf(`kafka-metadata-quorum ${server} describe --replication`));
-    const rehearsalWith = async (files) => {
-      await succeed(`kafka-lab init --force --like ${files}`);
-      return succeed('kafka-lab rehearse lose 1 --require-safe');
-    };
-    const [assumption, condition] = ['"safe" assumes', 'acks=all'].map((text) => expect.stringContaining(text));
-    expect((await rehearsalWith('0.txt 1.txt 2.txt')).hints).toEqual([assumption, condition]);
-    expect((await rehearsalWith('0.txt 1.txt 2.txt quorum.txt')).hints).toEqual([condition]);
+    savePlan({ replicas: [3, 2, 1] });
+    for (const words of ['lose 1', 'restart', 'reassign plan.json']) expect(unknownFacts(words)).toEqual(['quorum']);
   });
 });
 
 describe('a simulated cluster', () => {
   test.each([
     ['--combined', 'broker kill 3', 'loses the KRaft quorum when it restarts: 1, 2. Start broker 3 first'],
-    ['--profile 3.9-zk', 'fault slow-follower 2', 'Broker 2 is a slow follower'],
+    ['--profile 3.9-zk', 'fault slow-follower 2', 'the fault slow-follower keeps broker 2 from fetching'],
     ['--profile 4.1-kraft', 'fault cut 2 clients', 'cannot reach broker 2: the link is cut'],
     ['--profile 2.8-zk', 'broker kill 2', 'Writes with acks=all already fail or wait in 1 partition: a-0'],
   ])('with %s, no restart is safe after %s', (options, fault, reason) => {
@@ -186,7 +169,7 @@ describe('a simulated cluster', () => {
     const { stdout, exitCode } = lab('rehearse restart');
     expect(stdout).toMatch(/^Verdict: not safe\n/);
     expect(stdout).toContain(reason);
-    expect([exitCode, lab('rehearse restart --require-safe').exitCode]).toEqual([0, 1]);
+    expect([exitCode, lab('rehearse restart --no-require-safe').exitCode]).toEqual([1, 0]);
   });
 });
 
@@ -249,7 +232,7 @@ describe('a copy of kafka-topics --describe alone', () => {
         racks: 'missing',
       });
     }
-    expect(unknownFacts('lose 4 5')).toEqual(['topics', 'brokers', 'minIsr', 'controllerRoles']);
+    expect(unknownFacts('lose 4 5')).toEqual(['topics', 'brokers', 'minIsr', 'quorum', 'controllerRoles']);
     expect(lab('rehearse lose 4 5 --require-safe')).toMatchObject({
       stdout: expect.stringContaining('  kafka-configs --describe --all --entity-type brokers\n'),
       exitCode: 1,

@@ -69,7 +69,8 @@ async function formatted(file, options = '', id = clusterId) {
 async function showAll(id?: number): Promise<void> {
   const lines = ['status', 'status --format json', 'events', 'broker list', 'controller list', 'metrics', 'verify'];
   lines.push('ledger', `timeline --svg ${join(home, `${fileCount++}.svg`)}`);
-  if (id !== undefined) lines.push(`log ${id}`, `explain broker ${id}`, `broker config ${id}`, 'rehearse restart');
+  if (id !== undefined)
+    lines.push(`log ${id}`, `explain broker ${id}`, `broker config ${id}`, 'rehearse restart --no-require-safe');
   for (const line of lines)
     expect(await outputOf(`kafka-lab ${line}`), line).not.toMatch(/undefined(?!>)|NaN|Infinity/);
 }

@@ -20,7 +20,9 @@ it('waits for a long catch-up, says so, and does not blame an idle throttle', as
   const say = await afterStart('10m', 10_000_000);
   expect(await say('explain t-0')).toContain('It automatically becomes the leader at');
   expect(await say('explain')).toContain('Without a command, it leads from');
-  expect(await say('rehearse restart 1')).toMatch(/In sync again after 10 min: broker 2\. An earlier stop/);
+  expect(await say('rehearse restart 1 --no-require-safe')).toMatch(
+    /In sync again after 10 min: broker 2\. An earlier stop/,
+  );
   await say('clock advance 10m');
   const events = await say('events');
   expect(events).toContain('broker 2 caught up');
