@@ -8,7 +8,6 @@ import { CheckFailed, type CliContext, CliExit, CliRefusal, CliUsageError } from
 import { printHintLine, showsHints } from '../features/common/command/hints/hint';
 import { warnOfLoss } from '../features/common/command/hints/lossWarning';
 import { localized, useLanguageForNotices, userTranslator } from '../features/common/command/language';
-import { keepsOldText } from '../features/common/command/oldReleases/oldText';
 import { refuseIfClosedByExam } from '../features/course/exams/closedCommands';
 import { printWaitingWork } from '../features/course/exams/waitingWork';
 import { hintAtCourseElsewhere } from '../features/course/learn/workElsewhere';
@@ -166,9 +165,9 @@ const nextSteps: readonly Phrase[] = [
   ['Help for a command: kafka-lab help COMMAND    Version: kafka-lab --version'],
 ];
 
-/** On a terminal, the beginning of the whole help would scroll away. */
+/** Only `--all` gives the whole help, whose beginning would scroll away. */
 function addMainHelp(program: Command, context: CliContext): void {
-  if (!keepsOldText(context) && !context.argv.includes('--all')) {
+  if (!context.argv.includes('--all')) {
     program.helpInformation = () => shortHelpLines(program, userTranslator(context), context.columns).join('\n');
     return;
   }
@@ -235,7 +234,6 @@ export function helpOfAllCommands(context: CliContext): OwnHelp {
 }
 
 const usageExitCode = 2;
-const defaultHelpWidth = 80;
 
 /**
  * Runs kafka-lab. Returns the exit code: 0 on success, 1 after a refusal or a failed check, 2 for wrong usage.
@@ -265,8 +263,8 @@ export async function cli(context: CliContext): Promise<number> {
       writeOut: (text) => linesOf(text).forEach(context.out),
       writeErr: (text) => linesOf(text).forEach(context.err),
       // Commander would ask the process, whose terminal may not be this command's.
-      getOutHelpWidth: () => context.columns ?? defaultHelpWidth,
-      getErrHelpWidth: () => context.columns ?? defaultHelpWidth,
+      getOutHelpWidth: () => context.columns ?? Number.POSITIVE_INFINITY,
+      getErrHelpWidth: () => context.columns ?? Number.POSITIVE_INFINITY,
       // The error message can suggest any command, so `usageError` gets a second program with all commands.
       outputError: (text) => {
         const { problem, hint } = usageError(text, wholeProgram(context), context);

@@ -6,8 +6,12 @@ import type { Translator } from '../base/text/phrase';
 import { mainToolLines } from './frontDoor';
 import { startHeading } from './help';
 
-/** `kafka-lab --help` on a terminal. It names every command, and fits 80 × 24. */
-export function shortHelpLines(program: Command, translate: Translator, columns = 80): readonly string[] {
+/** `kafka-lab --help`. It names every command, and fits 80 × 24. */
+export function shortHelpLines(
+  program: Command,
+  translate: Translator,
+  columns = Number.POSITIVE_INFINITY,
+): readonly string[] {
   const others = program
     .createHelp()
     .visibleCommands(program)

@@ -6,8 +6,7 @@ import { toolNames } from '../kafka/tools/registry';
 import { fittedCall } from './fittedCall';
 
 /**
- * The command lines that the user may have meant by an unknown word. A pipe gets them all, and a terminal gets
- * the choice of `guessCommands`.
+ * The command lines that the user may have meant by an unknown word. `guessCommands` chooses among them.
  * @param rest the words after the unknown word
  * @param parent the command before the unknown word. It may be kafka-lab itself
  */

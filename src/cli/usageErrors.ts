@@ -6,7 +6,6 @@ import type { CliContext } from '../features/common/command/context';
 import { showsHints } from '../features/common/command/hints/hint';
 import { worksNow } from '../features/course/exams/worksNow';
 import { guessCommands } from './guesses';
-import { subcommand, suggestCommands } from './suggestions';
 import { answerToWord, hintAtUsage, otherCalls } from './usageHints';
 
 const maxSuggestions = 3;
@@ -37,12 +36,10 @@ interface UsageError {
  */
 export function usageError(text: string, program: Command, context: CliContext): UsageError {
   const message = text.trim().replace(/^error: /, '');
-  const isOnTerminal = context.streams.isTerminal(2);
-  if (!isOnTerminal) removeRestart(program);
   const [, kind, word = '', similar] =
     /^unknown (command|option) '(.*)'(?:\n\(Did you mean (?:one of )?(.*)\?\))?$/.exec(message) ?? [];
+  if (kind === 'command') return unknownCommand(word, program, context);
   const similarNames = similar?.split(', ').filter((name) => !areOpposites(word, name)) ?? [];
-  if (kind === 'command') return unknownCommand(word, similarNames, program, context);
   const problem: Phrase = kind === 'option' ? ["unknown option '{0}'", word] : translatable(message);
   const hasWrongArguments = /^(?:command-argument value|missing required argument|too many arguments)/.test(message);
   if (!showsHints(context.streams) || (kind !== 'option' && !hasWrongArguments))
@@ -74,32 +71,17 @@ function translatable(message: string): Phrase {
   return message;
 }
 
-function unknownCommand(
-  word: string,
-  similarNames: readonly string[],
-  program: Command,
-  context: CliContext,
-): UsageError {
+function unknownCommand(word: string, program: Command, context: CliContext): UsageError {
   const { argv } = context;
   const unknown: Phrase = ["unknown command '{0}'", word];
   const parent = program.commands.find((command) => command.name() === argv[0]);
   const rest = argv.slice(argv.indexOf(word, parent ? 1 : 0) + 1);
   const answer = parent || !showsHints(context.streams) ? undefined : answerToWord([word, ...rest], context);
   if (answer) return { problem: unknown, hint: answer };
-  const isOnTerminal = context.streams.isTerminal(2);
-  const lines = isOnTerminal
-    ? guessCommands({ parent: parent ?? program, word, rest }, context)
-    : suggestCommands(word, rest, parent ?? program, context);
-  const suggestions = isOnTerminal || lines.length > 0 ? lines : similarNames;
+  const suggestions = guessCommands({ parent: parent ?? program, word, rest }, context);
   if (!parent || suggestions.length > 0) return { problem: withSuggestions(unknown, suggestions) };
-  const choices = subcommandNames(parent).filter((name) => !isOnTerminal || worksNow([parent.name(), name], context));
+  const choices = subcommandNames(parent).filter((name) => worksNow([parent.name(), name], context));
   return { problem: choices.length > 0 ? ['{0}. Choose one of: {1}', unknown, choices.join(', ')] : unknown };
-}
-
-/** The errors in a pipe keep their text, which was written before `broker restart`. */
-function removeRestart(program: Command): void {
-  const broker = subcommand(program, 'broker')!;
-  Object.assign(broker, { commands: broker.commands.filter((each) => each.name() !== 'restart') });
 }
 
 /**

@@ -10,7 +10,7 @@ import { namesOf } from './fittedCall';
 import { hasOption, mendedCall } from './mendedCall';
 import { subcommand, toolLine } from './suggestions';
 
-// What a terminal gets after a wrong call of kafka-lab. A pipe gets only the error.
+// The hints that follow the error after a wrong call of kafka-lab.
 
 type Words = readonly string[];
 

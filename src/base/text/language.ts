@@ -1,5 +1,3 @@
-import { rewordedCheckSentences } from './korean/checkLines';
-import { releasedSentences } from './korean/released';
 import { korean, type Sentence } from './korean/sentences';
 import { createTranslator, english, type Translator } from './phrase';
 
@@ -30,17 +28,8 @@ function endsInConsonant(text: string, particle: string): boolean {
   return /[mn]/i.test(last) || (/[lLR]/.test(last) && !treatsRieulAsVowel);
 }
 
-type Rewordings = Readonly<Partial<Record<Sentence, string>>>;
-
 /** The languages other than English, by their codes. A table of sentences is loaded when it is first used. */
-function translatorsWith(loadRewordings?: () => Rewordings) {
-  return { ko: tableTranslator(() => korean, endsInConsonant, loadRewordings) };
-}
-
-const translators = translatorsWith();
-const releasedTranslators = translatorsWith(() => releasedSentences);
-const checkTranslators = translatorsWith(() => rewordedCheckSentences);
-const releasedCheckTranslators = translatorsWith(() => ({ ...releasedSentences, ...rewordedCheckSentences }));
+const translators = { ko: tableTranslator(() => korean, endsInConsonant) };
 
 type LanguageCode = keyof typeof translators;
 
@@ -53,13 +42,9 @@ export type Translations<Text> = { readonly [Code in LanguageCode]?: Text };
 function tableTranslator(
   loadTable: () => Readonly<Record<Sentence, string>>,
   needsConsonantForm?: typeof endsInConsonant,
-  loadRewordings?: () => Rewordings,
 ): Translator {
   // An event that an older kafka-lab stored may have a sentence that is no longer in the table. It stays English.
-  return createTranslator(
-    (sentence) => loadRewordings?.()[sentence] ?? loadTable()[sentence] ?? sentence,
-    needsConsonantForm,
-  );
+  return createTranslator((sentence) => loadTable()[sentence] ?? sentence, needsConsonantForm);
 }
 
 /** An entry's text in a language; undefined for English and for a language without a translation. */
@@ -75,17 +60,7 @@ export function textIn(texts: Texts, language: string): string {
   return translationOf(texts, language) ?? texts.en;
 }
 
-interface Wording {
-  /** The text goes to a pipe, which keeps the words of earlier releases. */
-  readonly isReleased?: boolean;
-}
-
 /** Returns the function that translates phrases. A language without translations gives English. */
-export function translatorFor(language: string | undefined, { isReleased }: Wording = {}): Translator {
-  return translationOf(isReleased ? releasedTranslators : translators, language) ?? english;
-}
-
-/** Like `translatorFor`, with the wording of checks for labs and terminals. */
-export function checkTranslatorFor(language: string | undefined, { isReleased }: Wording = {}): Translator {
-  return translationOf(isReleased ? releasedCheckTranslators : checkTranslators, language) ?? english;
+export function translatorFor(language: string | undefined): Translator {
+  return translationOf(translators, language) ?? english;
 }

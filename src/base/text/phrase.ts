@@ -82,16 +82,6 @@ export function withSentences(phrase: Phrase | number, replaced: ReplacedSentenc
   return [replaced[sentence] ?? sentence, ...values.map((value) => withSentences(value, replaced))];
 }
 
-/** A text that pipes and JSON keep as it was released, with a plainer one for `inPlainWords`. */
-export const withPlainWording = (released: Phrase, plain: Phrase): Message => ['{0}', released, plain];
-
-/** Selects the plain wording of a phrase and of its values. */
-export function inPlainWords(phrase: Phrase | number): Phrase | number {
-  if (typeof phrase !== 'object') return phrase;
-  const [sentence, ...values] = phrase;
-  return sentence === '{0}' && values.length === 2 ? values[1]! : [sentence, ...values.map(inPlainWords)];
-}
-
 export const english: Translator = createTranslator((sentence) => sentence);
 
 /** A text that is printed unchanged, because it comes from Kafka or a library, or is already translated. */

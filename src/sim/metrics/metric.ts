@@ -42,7 +42,5 @@ export interface Metric {
   readonly profiles: ReadonlySet<ProfileId>;
   /** A value above this is a problem. If it is undefined, every value is healthy. */
   readonly healthyUpTo?: number;
-  /** `kafka-lab metrics` lists it only if it is not healthy, so that the snapshots of users stay valid. */
-  readonly isListedOnlyAsProblem?: true;
   readonly read: (cluster: Measurements, node: ClusterNode) => number | string | Meter;
 }

@@ -62,7 +62,6 @@ export const metrics: readonly Metric[] = [
     description: 'partitions with a transaction that should have timed out: it blocks read_committed consumers',
     profiles: since39,
     healthyUpTo: 0,
-    isListedOnlyAsProblem: true,
     read: (cluster, node) => cluster.lateTransactionCount(node),
   },
   {

@@ -22,8 +22,8 @@ export function lossSummary(events: readonly Pick<LossEvent, 'what'>[]): Phrase 
 }
 
 /** The events that a loss needed, each with its cause. */
-export function lossReason(loss: LossEvent, namesOtherCopies = true): Phrase {
-  const events = neededEvents(loss, namesOtherCopies);
+export function lossReason(loss: LossEvent): Phrase {
+  const events = neededEvents(loss);
   return lossSummary(events.map(({ what, cause }) => ({ what: ['{0} ({1})', what, commandOrReason(cause)] })));
 }
 

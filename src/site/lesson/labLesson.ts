@@ -15,7 +15,6 @@ import {
   questionsOf,
 } from '../../features/course/labs/format/lab';
 import { isQuestionHeldBack } from '../../features/course/labs/verdict/openQuestion';
-import { shownSample } from '../../features/course/labs/verdict/shownSample';
 import { type StepCommand, StepCommands } from '../../features/course/labs/verdict/stepCommands';
 import type { LabLesson, QuestionPart, ShownEntry, ShownPart, ShownStep } from './lesson';
 import { inlineRichText, richText, visibleText } from './richText';
@@ -110,7 +109,7 @@ export function shownParts(attempt: LabAttempt, parts: readonly Part[]): readonl
     if (part.kind === 'question') return shownQuestion(attempt, part);
     const entries = (blockFor(part, attempt.progress)?.entries ?? []).map((entry) => ({
       command: visibleText(entry.command),
-      expectedOutput: visibleText(shownSample(entry)).trimEnd(),
+      expectedOutput: visibleText(entry.expectedOutput).trimEnd(),
     }));
     return { kind: 'console', entries };
   });

@@ -6,8 +6,6 @@ export const commandSentences = {
   'KRaft, {0}': 'KRaft, {0}',
   'brokers are controllers too': '브로커가 컨트롤러도 맡음',
   'Look at it: docker compose ps': '살펴보기: docker compose ps',
-  'Look at it: kafka-lab status    First lab: kafka-lab lab start 1':
-    '살펴보기: kafka-lab status    첫 실습: kafka-lab lab start 1',
 
   // undo and redo.
   'Took back: {0} (it ran {1}, cluster time)': '명령을 되돌렸습니다(실행 시점: 클러스터 시간으로 {1}): {0}',
@@ -48,8 +46,6 @@ export const commandSentences = {
   '{0} h {1} min': '{0}시간 {1}분',
 
   // The timeline.
-  From: '시작',
-  Why: '원인',
   'Leaders and ISRs over time': '시간에 따른 리더와 ISR의 변화',
   'Dark: leader. Light: in the ISR. Grey: not in the ISR. Red: a leader that does not answer.':
     '진한 파랑: 리더. 연한 파랑: ISR에 있음. 회색: ISR에 없음. 빨강: 응답하지 않는 리더.',

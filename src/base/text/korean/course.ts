@@ -5,7 +5,6 @@ export const courseSentences = {
   Progress: '진행 상황',
   '{0} ({1} minutes)': '{0} ({1}분)',
   '* The core path for one evening ({0} minutes): {1}': '* 하루 저녁에 끝내는 핵심 과정({0}분): {1}',
-  'Next on the core path: {0}': '핵심 과정의 다음 실습: {0}',
   'You have finished the core path.': '핵심 과정을 모두 마쳤습니다.',
   'Core path: {0} of {1} labs done. Go on: {2}': '핵심 과정: 실습 {1}개 중 {0}개 완료. 이어서 하기: {2}',
   'Practise its commands from memory: kafka-lab practice': '배운 명령을 보지 않고 입력해 보세요: kafka-lab practice',

@@ -34,10 +34,8 @@ export const labSentences = {
   'repeated warnings left out: {0}': '반복되는 경고 {0}개를 생략했습니다',
   'Step {0} is done.': '{0}단계를 마쳤습니다.',
   '"{0}" is done.': '"{0}" 실습을 마쳤습니다.',
-  'The next one: {0}    Your own cluster: kafka-lab lab quit': '다음 실습: {0}    내 클러스터로: kafka-lab lab quit',
   'The next one: {0}    Leave the lab: kafka-lab lab quit': '다음 실습: {0}    실습 나가기: kafka-lab lab quit',
   'The step is not done yet. Stuck? kafka-lab lab hint': '아직 맞지 않는 조건이 있습니다. 막히면: kafka-lab lab hint',
-  'This lab runs Kafka {0} ({1}).': '이 실습은 Kafka {0}({1})에서 진행합니다.',
   'Take back that command and the changes after it:': '그 명령과 이후의 변경을 되돌리세요:',
   'Note: this lab does not use the topic "{0}". Did you mistype a name?':
     '참고: "{0}" 토픽은 이 실습에서 쓰지 않습니다. 이름에 오타가 없는지 확인하세요.',

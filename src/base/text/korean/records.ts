@@ -62,8 +62,6 @@ export const recordSentences = {
   // The replicas' logs.
   '{0}: leader {1}, leader epoch {2}, ISR {3}': '{0}: 리더 {1}, 리더 에포크 {2}, ISR {3}',
   'No records yet.': '아직 레코드가 없습니다.',
-  'LEO {0}, HW {1}': 'LEO {0}, HW {1}',
-  'LEO {0}, HW {1}, leader knows LEO {2}': 'LEO {0}, HW {1}, 리더가 아는 LEO {2}',
   leader: '리더',
   'leader, silent': '리더, 응답 없음',
   'in sync': '동기화됨',
@@ -72,10 +70,6 @@ export const recordSentences = {
   '{0}, down': '{0}, 종료됨',
   '{0}, slow': '{0}, 느림',
   '{0}, catching up': '{0}, 따라잡는 중',
-  'Each character is one record and shows its leader epoch.': '숫자 하나가 레코드 하나이고, 그 값은 리더 에포크입니다.',
-  '"|" marks the high watermark of the replica. "." marks a deleted record.':
-    '"|"는 그 레플리카가 아는 하이 워터마크, "."은 삭제된 레코드입니다.',
-  'Only the last {0} records are shown.': '마지막 레코드 {0}개만 보여 줍니다.',
   'Broker {0} fetched {1} from offset {2}: {3}': '브로커 {0}{이/가} {1}{을/를} 오프셋 {2}부터 가져감: {3}',
   'nothing new': '새 레코드 없음',
   '{0}. Before that, it truncated {1}': '{0}. 먼저 {1}{을/를} 잘라 냄',

@@ -4,17 +4,15 @@ import { markdownLines } from '../../../base/text/markdownLines';
 import { loadPaint, type Paint } from '../../../base/text/paint';
 import type { Phrase, Translator } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
-import { timeText } from '../../../base/text/timeText';
 import type { ClusterEvent } from '../../../sim/model/event';
 import { causePhrase } from '../../../sim/story/causeText';
 import type { CliContext } from '../../common/command/context';
 import { ShownCommands } from '../../common/command/hints/shownCommands';
 import { userLanguage } from '../../common/command/language';
+import { proseColumns } from '../../common/command/printing/proseColumns';
 import { freeRows, scrollsAway } from '../../common/command/printing/scrolling';
 import { CauseHeadings } from '../../views/status/causeHeadings';
 
-/** The maximum width of a line, because wider text is hard to read. */
-const maxColumns = 100;
 const minColumns = 40;
 
 /** A row of a table: a label and its text. */
@@ -41,7 +39,7 @@ export class ExplainPrinter {
   ) {}
 
   static async open(context: CliContext, language = userLanguage(context)): Promise<ExplainPrinter> {
-    const columns = Math.max(minColumns, Math.min(maxColumns, context.columns || maxColumns));
+    const columns = proseColumns(context, minColumns);
     return new ExplainPrinter(context, await loadPaint(context.colour), translatorFor(language), columns);
   }
 
@@ -92,29 +90,17 @@ export class ExplainPrinter {
   }
 
   /**
-   * Prints an event and its cause, on one line if both fit. A terminal gets the cause above the event.
+   * Prints an event below its cause.
    * @param printedCommand a command that was already printed; it is not repeated as the cause
    */
   printEvent({ timeMs, subject, what, cause }: ClusterEvent, printedCommand = ''): void {
     const isPrinted = cause.kind === 'command' && shellText(cause.words) === printedCommand;
     const causeText = this.translate(causePhrase(cause));
-    if (Number.isFinite(this.rowsLeft)) {
-      const { paint, translate, columns } = this;
-      this.causeHeadings ??= new CauseHeadings({ paint, translate, columns: columns - 2 });
-      const heading = isPrinted ? [] : this.causeHeadings.above({ timeMs, cause, why: causeText });
-      for (const row of heading) this.printWholeLine(`  ${row}`);
-      this.printText(`${subject}: ${what}`, isPrinted ? 2 : 4);
-      return;
-    }
-    const eventText = `${timeText(timeMs)} ${subject}: ${what}`;
-    const why = isPrinted ? '' : `(${causeText})`;
-    // The line also needs 3 blanks: two for the indentation, and one between the event and its cause.
-    if (displayWidth(eventText) + displayWidth(why) + 3 < this.columns)
-      this.printText(`${eventText} ${why}`.trimEnd(), 2);
-    else {
-      this.printText(eventText, 2);
-      if (why !== '') this.printText(why, 6);
-    }
+    const { paint, translate, columns } = this;
+    this.causeHeadings ??= new CauseHeadings({ paint, translate, columns: columns - 2 });
+    const heading = isPrinted ? [] : this.causeHeadings.above({ timeMs, cause, why: causeText });
+    for (const row of heading) this.printWholeLine(`  ${row}`);
+    this.printText(`${subject}: ${what}`, isPrinted ? 2 : 4);
   }
 
   printTable(rows: readonly Row[]): void {

@@ -5,7 +5,6 @@ import { pathExists } from '../../../storage/store/clusterFile';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { printHintLine } from '../../common/command/hints/hint';
 import { localized, userTranslator } from '../../common/command/language';
-import { keepsOldText } from '../../common/command/oldReleases/oldText';
 import { terminalCanvas } from '../../common/command/printing/canvas';
 import type { FormatOption } from '../../common/command/printing/output';
 import { hasRacks } from './model/shape';
@@ -31,7 +30,7 @@ export interface ToleranceOptions extends SettingsOptions, Selection, FormatOpti
 
 type SearchOptions = Selection & Partial<FormatOption>;
 
-/** The whole table, and its `cells` to show. Only those are proved, and with `--script` none is yet. */
+/** The cells of the table. With `--script`, none is proved yet. */
 async function findCells(context: CliContext, subject: Subject, options: SearchOptions) {
   const { script, require: requiredCount } = options;
   const kinds = failureKinds.filter((kind) => !isRackKind(kind) || hasRacks(subject.groups[0]!.shape));
@@ -39,20 +38,18 @@ async function findCells(context: CliContext, subject: Subject, options: SearchO
     throw new CliRefusal(['No broker has a rack. Set broker.rack first.']);
   const questions = new Questions(options);
   const asked = questions.toAnswer(kinds);
-  const showsAll = options.format === 'json' || !keepsOldText(context);
-  const isShown = (question: Question): boolean => showsAll || questions.isPiped(question);
 
   // The advice is one more part of the work.
   const progress = { task: ['Searching for accidents'] as const, done: 0, total: asked.length + 1 };
   const searches = new Searches(() => context.reportProgress({ ...progress }));
   const proofs = new Proofs(context);
-  const table: ProvedCell[] = [];
+  const cells: ProvedCell[] = [];
   for (const question of asked) {
     const cell = answerTo(searches, subject, question, questions.isRequired(question) ? requiredCount : undefined);
-    table.push(script || !isShown(cell) ? cell : await proofs.prove(cell));
+    cells.push(script ? cell : await proofs.prove(cell));
     progress.done++;
   }
-  return { questions, searches, proofs, table, cells: table.filter(isShown) };
+  return { questions, searches, proofs, cells };
 }
 
 /** An accident that the simulator has played. */
@@ -99,15 +96,15 @@ export async function showTolerance(
     : context.open().read((view) => readSubject(view, name, options));
   if (options.script) return printScript(context, await findAccident(context, subject, options), hasOwnIds);
 
-  const { questions, searches, table, cells } = await findCells(context, subject, options);
+  const { questions, searches, cells } = await findCells(context, subject, options);
   const breach =
     requiredCount === undefined
       ? undefined
       : breachOf(cells.filter(questions.isRequired), subject.doubts, requiredCount);
   const tellable = breach?.cell ? [breach.cell] : cells.filter(questions.mayBeTold);
   const told = cellToTell(tellable);
-  const advised = breach?.cell ? [breach.cell] : table.filter(questions.isAsked);
-  const adviser = new Adviser(searches, subject, questions, table);
+  const advised = breach?.cell ? [breach.cell] : cells.filter(questions.isAsked);
+  const adviser = new Adviser(searches, subject, questions, cells);
   const report: Report = {
     ...remarksOf(subject, cells, options, hasCluster),
     groups: groupsToReport(subject, cells),
@@ -120,19 +117,15 @@ export async function showTolerance(
     cells,
     told,
     isToldShortest: told !== undefined && isShortest(told, tellable),
-    isOnTerminal: !keepsOldText(context),
-    verdict: verdictOf(table, subject),
+    verdict: verdictOf(cells, subject),
     advice: adviser.adviceFor(advised),
-    textWithoutAdvice:
-      options.format === 'json' || keepsOldText(context)
-        ? adviser.textWithoutAdvice(advised)
-        : adviser.terminalTextWithoutAdvice(advised, told),
+    textWithoutAdvice: adviser.textWithoutAdvice(advised, told),
   };
   if (options.format === 'json') printEnvelope(context.print, 'tolerance', reportData(report));
   else for (const line of reportLines(report, await terminalCanvas(context))) context.out(line);
   context.flush();
   if (requiredCount !== undefined)
-    return endCheck(context, { table, subject, breach, kind: questions.requiredKind, requiredCount });
+    return endCheck(context, { table: cells, subject, breach, kind: questions.requiredKind, requiredCount });
   if (told && options.format === 'text')
     printHintLine(
       context.streams,

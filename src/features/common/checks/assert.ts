@@ -1,11 +1,9 @@
 import { printEnvelope } from '../../../base/text/envelope';
-import { checkTranslatorFor } from '../../../base/text/language';
 import { loadPaint } from '../../../base/text/paint';
 import { type CliContext, CliRefusal, CliUsageError } from '../command/context';
 import { warnOfLoss } from '../command/hints/lossWarning';
 import { forLearner } from '../command/hints/promptWords';
-import { userLanguage, userTranslator } from '../command/language';
-import { keepsOldText } from '../command/oldReleases/oldText';
+import { userTranslator } from '../command/language';
 import type { FormatOption } from '../command/printing/output';
 import { type Check, checkResultJson, checkResultText, evaluateCheck, parseCheck } from './check';
 
@@ -24,9 +22,7 @@ export async function assertChecks(
   texts: readonly string[],
   options: FormatOption,
 ): Promise<void> {
-  const translate = keepsOldText(context)
-    ? userTranslator(context)
-    : forLearner(context, checkTranslatorFor(userLanguage(context)));
+  const translate = forLearner(userTranslator(context));
   const checks = parseChecks(texts);
   const verdicts = context.open().read((view) => checks.map((check) => evaluateCheck(view, check)));
   const failed = verdicts.filter(({ passed }) => !passed);

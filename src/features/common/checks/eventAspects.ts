@@ -1,5 +1,4 @@
 import { settingIn } from '../../../base/profiles/settingValues';
-import { type Phrase, withPlainWording } from '../../../base/text/phrase';
 import { noLeader } from '../../../sim/model/cluster';
 import { brokerSetting } from '../../../sim/model/effectiveConfig';
 import type { FaultKind } from '../../../sim/model/faults';
@@ -8,7 +7,7 @@ import type { ClusterRecord } from '../../../sim/model/records';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { applyChange, initialPartitionState, type PartitionState } from '../../../sim/story/partitionStory';
 import type { Aspect } from './aspect';
-import { plainEventLabel, plainEventMessage } from './eventWording';
+import { eventLabel, eventMessage } from './eventWording';
 import { requireKnownNode, requireKnownTopic, requireKnownTopicOrPartition } from './knownNames';
 import { NotFoundError } from './notFoundError';
 import { wasThrottled } from './throttles';
@@ -105,28 +104,13 @@ function requireKnownSubject(view: StoredCluster, { name, subjectName }: EventFi
   }
 }
 
-function eventLabel({ name, subjectName }: EventFilter): Phrase {
-  return subjectName === ''
-    ? ['number of events "{0}"', [name]]
-    : ['number of events "{0}" of {1}', [name], subjectName];
-}
-
-function eventMessage({ name, subjectName }: EventFilter, hasHappened: boolean, hasPassed: boolean): Phrase {
-  // As a Phrase, `[name]` is translated. A plain string is not.
-  const event: Phrase = ['the event "{0}"', [name]];
-  const what: Phrase = subjectName === '' ? event : ['{0} of {1}', event, subjectName];
-  if (!hasHappened) return ['{0} has not happened yet', what];
-  return [hasPassed ? '{0} has happened' : '{0} has happened, but it should not have', what];
-}
-
 /** How often an event has happened since the cluster was made. */
 export const eventAspect: Aspect<EventFilter> = {
   kind: 'number',
   onlyGrows: true,
-  label: (filter) => withPlainWording(eventLabel(filter), plainEventLabel(filter)),
+  label: eventLabel,
   // The message of a check that expects "some" or "none" instead of a number.
-  someOrNoneMessage: (filter, value, hasPassed) =>
-    withPlainWording(eventMessage(filter, value !== 0, hasPassed), plainEventMessage(filter, value !== 0, hasPassed)),
+  someOrNoneMessage: (filter, value, hasPassed) => eventMessage(filter, value !== 0, hasPassed),
   requireKnownSubject,
   read(view, { name, subjectName }) {
     if (name === 'power failure')

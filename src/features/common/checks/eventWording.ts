@@ -42,12 +42,12 @@ function subjectOf({ name, subjectName }: WordedEvent): Phrase {
 }
 
 /** Such as "number of times that orders-0 has had a change of leader". */
-export function plainEventLabel(filter: WordedEvent): Phrase {
+export function eventLabel(filter: WordedEvent): Phrase {
   return ['number of times that {0} has {1}', subjectOf(filter), wordings[filter.name][1]];
 }
 
 /** Such as "payments has been without a leader, which must not happen". */
-export function plainEventMessage(filter: WordedEvent, hasHappened: boolean, hasPassed: boolean): Phrase {
+export function eventMessage(filter: WordedEvent, hasHappened: boolean, hasPassed: boolean): Phrase {
   const [kind, what] = wordings[filter.name];
   const subject = subjectOf(filter);
   if (hasHappened) return [hasPassed ? '{0} has {1}' : '{0} has {1}, which must not happen', subject, what];

@@ -125,7 +125,7 @@ function missingIn(view: StoredCluster, scope: RecordScope): { readonly count: n
 function lossReasons(losses: readonly LossEvent[]): Phrase[] {
   // Many records can share one loss, such as an unclean election. `loss.record` is its offset in the history.
   const distinctLosses = new Map(losses.map((loss) => [loss.record, loss])).values();
-  return [...distinctLosses].map((loss) => lossReason(loss, /* namesOtherCopies */ false));
+  return [...distinctLosses].map((loss) => lossReason(loss));
 }
 
 function hex(bytes: Uint8Array | null): string {

@@ -5,7 +5,6 @@ import { currentCommand } from '../../../host/process/commandState';
 import type { Streams } from '../../../host/terminal/streams';
 import { activityIn, currentActivity } from '../activity/current';
 import type { CliContext } from './context';
-import { keepsOldText } from './oldReleases/oldText';
 
 /**
  * The text of a phrase in the user's language. A phrase that is a plain string is the same in all languages. To
@@ -16,14 +15,9 @@ export function localized(context: CliContext, phrase: Phrase): string {
 }
 
 export function userTranslator(context: CliContext): Translator {
-  const translate = outputTranslator(context, userLanguage(context));
+  const translate = translatorFor(userLanguage(context));
   const { replacedSentences } = context;
   return replacedSentences ? (phrase) => translate(withSentences(phrase, replacedSentences)) : translate;
-}
-
-/** Like `translatorFor`, but a pipe gets the words of earlier releases. */
-export function outputTranslator(context: CliContext, language: string | undefined): Translator {
-  return translatorFor(language, { isReleased: keepsOldText(context) });
 }
 
 /** The language of --lang, or else of the activity, of `shell --lang`, or of the locale. */

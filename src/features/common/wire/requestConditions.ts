@@ -90,10 +90,9 @@ const entityText = (value: unknown) =>
  * for example a topic name that "is empty". In a request, the number -1 usually means "not given".
  */
 export const conditions: Readonly<Record<string, Condition>> = {
-  // For the name and version of the client's software, which ApiVersions has since version 3. Real brokers also refuse
-  // an empty string. kafka-lab allows it, so that clients that worked with earlier releases of kafka-lab keep working.
+  // For the name and version of the client's software, which ApiVersions has since version 3.
   'has illegal characters': (value, { version }) =>
-    version >= 3 && value !== '' && !/^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/.test(value as string),
+    version >= 3 && !/^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/.test(value as string),
   'is empty': (value) => value === '' || (Array.isArray(value) && value.length === 0),
   'is null': (value) => value === null,
   // The decoder turns known values of an enumeration into names. An unknown value stays a number.

@@ -8,7 +8,6 @@ import { labName } from '../../common/activity/lab';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { withOtherFolders } from '../../common/command/hints/noCluster';
 import { localized } from '../../common/command/language';
-import { keepsOldText } from '../../common/command/oldReleases/oldText';
 import { printWrapped } from '../../common/command/printing/output';
 import { handedInMoves } from '../drills/playing/storedMoves';
 import { finishedDrills, lastFinishedDrill } from '../drills/scoring/results';
@@ -79,7 +78,7 @@ export async function handInAll(
     drills.length,
     exams.length,
   ]);
-  if (!keepsOldText(context)) for (const line of labLists(labs)) printWrapped(context, line);
+  for (const line of labLists(labs)) printWrapped(context, line);
   for (const note of notesOn([...drills, ...exams.flatMap(({ tasks }) => tasks)])) printWrapped(context, note);
 }
 

@@ -3,7 +3,6 @@ import { loadPaint } from '../../../base/text/paint';
 import { currentHost } from '../../../host/host';
 import type { CliContext } from '../../common/command/context';
 import { userTranslator } from '../../common/command/language';
-import { keepsOldText } from '../../common/command/oldReleases/oldText';
 import { heightOf, showPages } from '../labs/commands/pages';
 import { markdownBlocksOf } from '../labs/format/markdown';
 import { withoutLinks } from './realClusterPage';
@@ -15,7 +14,7 @@ const rowsBelowText = 4;
 
 /** Shows Markdown on a terminal, one screen at a time. A pipe gets it unchanged. */
 export async function showText(context: CliContext, markdown: string): Promise<void> {
-  if (keepsOldText(context)) return markdown.trimEnd().split('\n').forEach(context.out);
+  if (!context.streams.isTerminal(1)) return markdown.trimEnd().split('\n').forEach(context.out);
   const columns = context.columns || 80;
   const rows = context.isInteractive ? currentHost().terminal.rows || 24 : Infinity;
   const paint = await loadPaint(context.colour);

@@ -18,7 +18,7 @@ import {
 } from '../../../storage/sessions/stretches';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { firstForbiddenCommand } from './allowedCommands';
-import { type ClusterLink, type LinkPlan, type LinkStep, linkLimits, withoutReleases } from './link';
+import { type ClusterLink, type LinkPlan, type LinkStep, linkLimits } from './link';
 import { linkToJson } from './linkJson';
 import { fragmentOf, readLink } from './linkText';
 import { type ClusterDigests, digestsOf, TooMuchWork, withRebuiltCluster } from './rebuild';
@@ -38,17 +38,12 @@ export interface MadeLink {
 
 /**
  * Makes the link of the current cluster, and tests it on a temporary one.
- * @param mayOmitRelease the link names no release, unless that changes its cluster, its history or its clock
  * @throws NoLinkPossible, ClusterFileError
  */
-export async function makeClusterLink(context: CliContext, mayOmitRelease: boolean): Promise<MadeLink> {
+export async function makeClusterLink(context: CliContext): Promise<MadeLink> {
   const { link, history } = context.withCluster(context.path, readCluster);
-  const unnamed = mayOmitRelease ? await testedLink(context, withoutReleases(link)) : undefined;
-  const hasSameHistory = (tested?: TestedLink): boolean => tested?.history === history;
-  const isExact = (tested?: TestedLink): boolean => hasSameHistory(tested) && tested?.nowMs === link.endMs;
-  const links = [unnamed, isExact(unnamed) ? undefined : await namedLink(context, link)];
-  const best = links.find(isExact) ?? links.find(hasSameHistory) ?? links.find((each) => each !== undefined);
-  if (best) return { fragment: best.fragment, notes: notesOf(link, hasSameHistory(best)) };
+  const tested = await namedLink(context, link);
+  if (tested) return { fragment: tested.fragment, notes: notesOf(link, tested.history === history) };
   throw new NoLinkPossible([
     'its commands give another cluster when they run again, for example because they ran at the same time',
   ]);

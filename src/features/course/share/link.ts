@@ -58,11 +58,6 @@ export interface ClusterLink {
   readonly check: string;
 }
 
-/** The link as releases before 1.5.0 wrote it. */
-export function withoutReleases({ release: _, ...link }: ClusterLink): ClusterLink {
-  return { ...link, steps: link.steps.map(({ release: _, ...step }) => step) };
-}
-
 export interface LabLink {
   readonly kind: 'lab';
   readonly id: string;

@@ -12,7 +12,7 @@ import {
   setActiveLink,
 } from '../../../storage/locations/clusterPaths';
 import { activityIn } from '../../common/activity/current';
-import { type Link, withoutReleases } from './link';
+import type { ClusterLink, Link } from './link';
 import { linkToJson } from './linkJson';
 import { shortHash } from './linkText';
 
@@ -21,6 +21,11 @@ import { shortHash } from './linkText';
 /** The same link always gets the same place, so opening it again continues the work there. */
 export function placeNameOf(link: Link): string {
   return `link-${shortHash(linkToJson(link.kind === 'cluster' ? withoutReleases(link) : link), 8)}`;
+}
+
+/** The same commands keep their place, whichever release has written their link. */
+function withoutReleases({ release: _, ...link }: ClusterLink): ClusterLink {
+  return { ...link, steps: link.steps.map(({ release: _, ...step }) => step) };
 }
 
 /** Whether commands would find a cluster in this place. */

@@ -6,7 +6,6 @@ import { activeLab } from '../../../storage/locations/clusterPaths';
 import { drillLabId } from '../../../storage/locations/drillFolder';
 import { type CliContext, CliUsageError } from '../../common/command/context';
 import { localized } from '../../common/command/language';
-import { keepsOldText } from '../../common/command/oldReleases/oldText';
 import { type MadeLink, makeClusterLink } from './clusterLink';
 import { labLink } from './labLinks';
 import type { DrillLink, DrillLinks, LabLink } from './link';
@@ -28,22 +27,16 @@ export const pageFileName = 'kafka-lab.html';
 /** `kafka-lab share`. Standard output gets only the link. */
 export async function share(context: CliContext, options: ShareOptions, drills: DrillLinks): Promise<void> {
   const site = siteAddress(options.site);
-  const { fragment, notes } = await makeLink(context, options, drills, keepsOldText(context));
+  const { fragment, notes } = await makeLink(context, options, drills);
   context.out(`${site ?? pageFileName}#${fragment}`);
   const usage: Message = ['To open it, paste it into the page kafka-lab.html, or run: kafka-lab open LINK'];
   for (const note of site === undefined ? [usage, ...notes] : notes) context.err(localized(context, note));
 }
 
 /** @throws NoLinkPossible, CliRefusal, CliUsageError */
-export async function makeLink(
-  context: CliContext,
-  options: ShareOptions,
-  drills: DrillLinks,
-  mayOmitRelease = false,
-): Promise<MadeLink> {
+export async function makeLink(context: CliContext, options: ShareOptions, drills: DrillLinks): Promise<MadeLink> {
   // A lab or a drill always starts with the receiver's release, so its link names the sender's only for information.
-  const fragmentOfExercise = (link: LabLink | DrillLink) =>
-    framed(JSON.stringify(mayOmitRelease ? link : { ...link, release: thisRelease }));
+  const fragmentOfExercise = (link: LabLink | DrillLink) => framed(JSON.stringify({ ...link, release: thisRelease }));
   const { lab, drill, seed, level, profile } = options;
   if (seed !== undefined && lab === undefined && drill === undefined) throw needs('--seed', '--lab, --drill');
   if (level !== undefined && drill === undefined) throw needs('--level', '--drill');
@@ -57,7 +50,7 @@ export async function makeLink(
   }
   const namesDrill = typeof drill === 'string' || seed !== undefined || level !== undefined;
   const usesDrillCluster = activeLab(context.home) === drillLabId;
-  if (drill === undefined && !usesDrillCluster) return makeClusterLink(context, mayOmitRelease);
+  if (drill === undefined && !usesDrillCluster) return makeClusterLink(context);
   const link =
     usesDrillCluster && !namesDrill
       ? drills.activeDrillLink(context)

@@ -8,17 +8,16 @@ import { currentHost, fileSystem } from '../../../host/host';
 import { join } from '../../../host/paths';
 import { clusterFileIn } from '../../../storage/locations/clusterPaths';
 import { type CliContext, CliRefusal } from '../../common/command/context';
-import { canOfferShell, shellOffer } from '../../common/command/hints/shellOffer';
+import { canOfferShell } from '../../common/command/hints/shellOffer';
 import { ShownCommands } from '../../common/command/hints/shownCommands';
 import { localized, userLanguage } from '../../common/command/language';
-import { keepsOldText } from '../../common/command/oldReleases/oldText';
 import { terminalCanvas } from '../../common/command/printing/canvas';
 import { partitionDrawing } from '../../common/command/printing/partitionDrawing';
+import { proseColumns } from '../../common/command/printing/proseColumns';
 import { pathCommand } from '../../common/commandsOnPath/env';
 import { areOwnCommandsOnPath } from '../../common/commandsOnPath/realTools';
 import { askForGuess, type Guess } from './guess';
 
-const maxColumns = 100;
 const minColumns = 30;
 
 /** The indentation of a long command's further lines. */
@@ -48,7 +47,7 @@ export async function runTour(
 ): Promise<void> {
   const canvas = await terminalCanvas(context);
   const { paint, translate } = canvas;
-  const columns = Math.max(minColumns, Math.min(maxColumns, context.columns || maxColumns));
+  const columns = proseColumns(context, minColumns);
   const isStepwise = wait && context.isInteractive;
   const source = fileSystem().readText(join(context.packageFolder, 'fixtures', 'labs', 'tour.yaml'));
   const steps: readonly Step[] = parse(source.replaceAll('{profile}', profile));
@@ -80,7 +79,7 @@ export async function runTour(
             session.read((view) => {
               const partition = view.partition(view.topic('orders')!, 0)!;
               // An earlier step would give away the answer to the last guess.
-              const lostRecords = step === steps.at(-1) && !keepsOldText(context) ? 'listed' : 'plain';
+              const lostRecords = step === steps.at(-1) ? 'listed' : 'plain';
               return partitionDrawing(view, partition, { lostRecords }, { paint, translate });
             }),
           ),
@@ -113,10 +112,8 @@ export async function runTour(
   );
   context.out('');
   if (needsPath) context.out(`    ${pathCommand(context)}`);
-  context.out(`    kafka-lab ${keepsOldText(context) ? 'lab start 1' : 'learn'}${languageOption}`);
+  context.out(`    kafka-lab learn${languageOption}`);
   context.out('');
-  if (canOfferShell() && keepsOldText(context))
-    context.out(translate([shellOffer, `kafka-lab shell${languageOption}`]));
   context.out(translate(['Or create your own cluster: {0}', `kafka-lab init${languageOption}`]));
 }
 

@@ -17,7 +17,6 @@ import { ShownCommands } from '../../common/command/hints/shownCommands';
 import { suggestedCommand } from '../../common/command/hints/suggestedCommand';
 import { suggestedServer } from '../../common/command/hints/suggestedServer';
 import { localized } from '../../common/command/language';
-import { keepsOldText } from '../../common/command/oldReleases/oldText';
 import { printCode, printWrapped } from '../../common/command/printing/output';
 import { anonymize } from '../../otherClusters/copies/anonymous';
 import { planCopy, saveCopy } from '../../otherClusters/copies/copy';
@@ -192,10 +191,6 @@ function init(context: CliContext, path: string, options: InitOptions, toCopy?: 
     path,
   ]);
   for (const line of copy?.report() ?? []) printWrapped(context, line);
-  if (keepsOldText(context)) {
-    printWrapped(context, ['Look at it: kafka-lab status    First lab: kafka-lab lab start 1']);
-    return;
-  }
   if (!copy) printFirstTopic(context, path, brokerCount);
   printWrapped(context, ['Look at it: kafka-lab status    Take the course: kafka-lab learn']);
 }
@@ -207,7 +202,8 @@ function printFirstTopic(context: CliContext, path: string, brokerCount: number)
   const replicas = Math.min(usualReplicas, brokerCount);
   const command = `kafka-topics --bootstrap-server ${server} --create --topic orders --replication-factor ${replicas}`;
   printWrapped(context, ['Create a first topic:']);
-  for (const line of new ShownCommands().lines(command, (context.columns ?? 80) - 2)) printCode(context, `  ${line}`);
+  for (const line of new ShownCommands().lines(command, (context.columns ?? Number.POSITIVE_INFINITY) - 2))
+    printCode(context, `  ${line}`);
 }
 
 function printEmptyCluster(context: CliContext, profile: Profile, path: string): void {

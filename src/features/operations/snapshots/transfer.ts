@@ -8,7 +8,6 @@ import { isClusterFile, pathExists, requireCluster } from '../../../storage/stor
 import { newClusterPath, requireNoLabHere } from '../../common/command/arguments/clusterPath';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { suggestedCommand } from '../../common/command/hints/suggestedCommand';
-import { keepsOldText } from '../../common/command/oldReleases/oldText';
 import { printWrapped } from '../../common/command/printing/output';
 
 export interface ForceOption {
@@ -29,7 +28,6 @@ export function exportCluster(context: CliContext, file: string, options: ForceO
 }
 
 export function hintAtPrivateData(context: CliContext): void {
-  if (keepsOldText(context)) return;
   const { hasRecords, hasPasswordHashes } = privateDataOf(context.path);
   if (hasRecords) printWrapped(context, ['The file contains your records. It is not encrypted.']);
   if (hasPasswordHashes)

@@ -20,15 +20,14 @@ import { dropPhrase, lossPhrase, neededEvents } from '../../../sim/story/lossTex
 import { type Selection, selectionOf, selects } from '../../common/command/arguments/selection';
 import type { TopicPattern } from '../../common/command/arguments/topicPattern';
 import { type CliContext, CliRefusal } from '../../common/command/context';
-import { showsHints } from '../../common/command/hints/hint';
-import { keepsOldText } from '../../common/command/oldReleases/oldText';
+import { printHintLine, showsHints } from '../../common/command/hints/hint';
 import { type Canvas, terminalCanvas } from '../../common/command/printing/canvas';
 import type { FormatOption } from '../../common/command/printing/output';
 import { recordText } from '../../common/command/printing/recordText';
 import { commandWith, drawnToFit, freeRows } from '../../common/command/printing/scrolling';
 import { mostUrgent } from '../status/draw';
 import { staleLeaders, staleLeaderTexts } from '../status/staleLeaders';
-import { isProblemEntry, type LedgerEntry, ledgerLines, type TranslatedLoss } from './ledgerLines';
+import { isProblemEntry, type LedgerEntry, type TranslatedLoss } from './ledgerLines';
 import { NotableEntries, recordRows } from './ledgerScreen';
 import { whyKillLostNothing } from './luckyKill';
 
@@ -71,7 +70,7 @@ export async function printLedger(
   const translate = options.format === 'json' ? english : canvas.translate;
   context.open().read((view) => {
     const summaries: TopicSummary[] = [];
-    const selection = pattern && selectionOf(view, pattern, { reportsOnlyTopics: keepsOldText(canvas) });
+    const selection = pattern && selectionOf(view, pattern);
     const topics = topicsOf(view, selection);
     const partition = selection?.partition?.partition;
     // A stale leader does not know that it was replaced. That can happen only while a link is cut.
@@ -80,10 +79,9 @@ export async function printLedger(
       view,
       suspects.filter((each) => !selection || selects(selection, each)),
     );
-    const isComplete = options.format === 'json' || !keepsOldText(canvas);
     const listsAll = !options.summary && !options.problems;
     const entries = selectedEntries(
-      ledgerEntries(view, topics, summaries, translate, { isComplete, listsAll, partition }),
+      ledgerEntries(view, topics, summaries, translate, { listsAll, partition }),
       options,
     );
     const deletedTopics = (pattern ? [] : view.ledger.lossesOfDeletedTopics()).map((each) => ({
@@ -105,25 +103,36 @@ export async function printLedger(
       });
       for (const text of staleLeaderTexts(stale)) lines.push(paint.bad(translate(text)));
       if (summaries.length + deletedTopics.length === 0) lines.push(translate(['There are no topics yet.']));
-      if (keepsOldText(canvas) || !showsHints(context.streams) || summaries.some(({ lost }) => lost > 0)) return lines;
-      const hint = topics.map((topic) => whyKillLostNothing(view, topic)).find(Boolean);
-      return hint ? [...lines, paint.faint(translate(hint))] : lines;
+      return lines;
     };
-    if (!options.all && !options.summary && Number.isFinite(freeRows(context))) {
-      const notable = new NotableEntries(entries, freeRows(context));
-      for (const line of oneScreen(context, notable, summaries, closingLines(), canvas)) context.out(line);
-      return;
-    }
-    if (!options.summary) for (const line of recordLines(entries, canvas)) context.out(line);
-    for (const summary of completedSummaries(entries, summaries))
-      for (const text of summaryTexts(summary, canvas)) context.out(text);
-    for (const line of closingLines()) context.out(line);
+    const luckyKillHint = (): string | undefined => {
+      if (!showsHints(context.streams) || summaries.some(({ lost }) => lost > 0)) return undefined;
+      const hint = topics.map((topic) => whyKillLostNothing(view, topic)).find(Boolean);
+      return hint && translate(hint);
+    };
+    const isFitted = !options.all && !options.summary && Number.isFinite(freeRows(context));
+    const notable = isFitted ? new NotableEntries(entries, freeRows(context)) : undefined;
+    if (!notable) printWhole(context, options.summary ? [] : entries, completedSummaries(entries, summaries), canvas);
+    const [closing, hint] = [closingLines(), luckyKillHint()];
+    const lines = notable ? oneScreen(context, notable, summaries, { closing, hint }, canvas) : closing;
+    for (const line of lines) context.out(line);
+    if (hint) printHintLine(context.streams, hint);
   });
 }
 
-function* recordLines(entries: Iterable<LedgerEntry>, canvas: Canvas): Iterable<string> {
-  if (!keepsOldText(canvas)) return yield* recordRows(entries, canvas);
-  for (const entry of entries) yield* ledgerLines(entry, canvas);
+function printWhole(
+  context: CliContext,
+  entries: Iterable<LedgerEntry>,
+  summaries: Iterable<TopicSummary>,
+  canvas: Canvas,
+): void {
+  let hasRows = false;
+  for (const line of recordRows(entries, canvas)) {
+    context.out(line);
+    hasRows = true;
+  }
+  if (hasRows) context.out('');
+  for (const summary of summaries) for (const text of summaryTexts(summary, canvas)) context.out(text);
 }
 
 /** The counts of the topics get up to a third of the screen, and the records get the rest. */
@@ -131,13 +140,15 @@ function oneScreen(
   context: CliContext,
   entries: NotableEntries,
   summaries: readonly TopicSummary[],
-  closingLines: readonly string[],
+  { closing, hint }: { readonly closing: readonly string[]; readonly hint: string | undefined },
   canvas: Canvas,
 ): readonly string[] {
   const { paint, translate } = canvas;
   const listed = mostUrgent(summaries, Math.ceil(freeRows(context) / 3), urgencyOf);
-  const end = [...listed.flatMap((summary) => [...summaryTexts(summary, canvas)]), ...closingLines];
-  return drawnToFit(context, entries.count, (shownCount) => {
+  const end = [...listed.flatMap((summary) => [...summaryTexts(summary, canvas)]), ...closing];
+  // The hint follows on standard error, and needs its rows too.
+  const reserved = hint ? [`kafka-lab: ${hint}`] : [];
+  const screen = drawnToFit(context, entries.count, (shownCount) => {
     const lines = [...recordRows(entries.first(shownCount), canvas)];
     const unlisted: Phrase[] = [];
     if (shownCount < entries.count) unlisted.push(countPhrase(entries.count - shownCount, 'record'));
@@ -145,8 +156,9 @@ function oneScreen(
     const counts = joinPhrases(unlisted, '{0}, {1}');
     if (counts)
       lines.push(paint.faint(translate(['Not listed: {0}. See all: {1}', counts, commandWith(context, '--all')])));
-    return lines.length > 0 ? [...lines, '', ...end] : end;
+    return [...lines, ...(lines.length > 0 ? [''] : []), ...end, ...reserved];
   });
+  return screen.slice(0, screen.length - reserved.length);
 }
 
 function urgencyOf({ lost, refused, missingWithAcks0, doubled, reordered, records }: TopicSummary): number {
@@ -173,7 +185,6 @@ function topicsOf(view: StoredCluster, selection: Selection | undefined): readon
 }
 
 interface EntryScope {
-  readonly isComplete: boolean;
   /** False allows to leave out records without a problem. */
   readonly listsAll: boolean;
   readonly partition: number | undefined;
@@ -185,7 +196,7 @@ function* ledgerEntries(
   topics: readonly Topic[],
   summaries: TopicSummary[],
   translate: Translator,
-  { isComplete, listsAll, partition }: EntryScope,
+  { listsAll, partition }: EntryScope,
 ): Iterable<LedgerEntry> {
   const range = partition === undefined ? undefined : { partition, from: 0, to: Number.MAX_SAFE_INTEGER };
   for (const topic of topics) {
@@ -194,7 +205,7 @@ function* ledgerEntries(
     const lostBy = new Map<string, TranslatedLoss>();
     const missing = new Map<string, number>();
     const countMissing = (what: string) => missing.set(what, (missing.get(what) ?? 0) + 1);
-    const retryEffects = isComplete ? view.ledger.retryEffects(topic) : undefined;
+    const retryEffects = view.ledger.retryEffects(topic);
     const count = ({ isAcknowledged }: LedgerBatch, records: number, retry: RetryEffect | undefined): void => {
       summary.records += records;
       if (isAcknowledged) summary.acknowledged += records;
@@ -203,7 +214,7 @@ function* ledgerEntries(
     const fates =
       listsAll || range
         ? view.ledger.fates(topic, range)
-        : view.ledger.notableFates(topic, (batch) => count(batch, batch.recordCount, retryEffects?.get(batch.record)));
+        : view.ledger.notableFates(topic, (batch) => count(batch, batch.recordCount, retryEffects.get(batch.record)));
     for (const entry of requireIntact(fates)) {
       if (entry.fate === 'lost') summary.lost++;
       const loss = entry.lostBy && translateLoss(entry.lostBy, translate);
@@ -211,12 +222,12 @@ function* ledgerEntries(
       if (hasVanished(entry))
         countMissing(
           entry.vanishedBy
-            ? neededEvents(entry.vanishedBy, isComplete)
+            ? neededEvents(entry.vanishedBy)
                 .map((each) => translate(lossPhrase(each)))
                 .join('; ')
             : translate(['no leader has it']),
         );
-      const retry = ['committed', 'waiting'].includes(entry.fate) ? retryEffects?.get(entry.batch.record) : undefined;
+      const retry = ['committed', 'waiting'].includes(entry.fate) ? retryEffects.get(entry.batch.record) : undefined;
       count(entry.batch, 1, retry);
       yield writtenEntry(entry, retry, translate);
     }
@@ -312,7 +323,7 @@ function* summaryTexts(summary: TopicSummary, canvas: Canvas): Iterable<string> 
 }
 
 function lossTexts(losses: readonly TranslatedLoss[], canvas: Canvas): readonly string[] {
-  const events = losses.flatMap((loss) => neededEvents(loss, !keepsOldText(canvas)));
+  const events = losses.flatMap((loss) => neededEvents(loss));
   return [...new Set(events.map((event) => canvas.translate(lossPhrase(event))))];
 }
 

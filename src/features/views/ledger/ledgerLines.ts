@@ -1,9 +1,7 @@
-import { displayWidth, padEnd, shortened } from '../../../base/text/columns';
 import type { Phrase } from '../../../base/text/phrase';
 import type { LossEvent, RecordWithFate } from '../../../sim/model/ledger';
 import type { RetryEffect } from '../../../sim/model/records';
 import { lossSummary, neededEvents } from '../../../sim/story/lossText';
-import { keepsOldText } from '../../common/command/oldReleases/oldText';
 import type { Canvas } from '../../common/command/printing/canvas';
 
 /** A record that a producer sent, and what happened to it. `kafka-lab ledger --format json` prints these fields. */
@@ -46,33 +44,9 @@ const retryTexts = {
   reordered: 'reordered: later records overtook its retry',
 } as const;
 
-/** Longer values are shortened to this number of characters. */
-const maxValueLength = 24;
-/** The widths of the position and of the acknowledgement, in terminal columns. */
-const positionColumns = 14;
-const ackColumns = 25;
-
 /** Whether the record was lost or refused. */
 export function isProblemEntry({ fate }: LedgerEntry): boolean {
   return ['lost', 'never acknowledged', 'refused', 'missing'].includes(fate);
-}
-
-/** An entry for a pipe: its value, its position and its status. Each note has a line of its own. */
-export function* ledgerLines(entry: LedgerEntry, canvas: Canvas): Iterable<string> {
-  const { translate } = canvas;
-  const { value, partition, offset, leaderEpoch } = entry;
-  yield [
-    padEnd(shortened(value ?? 'null', maxValueLength), maxValueLength),
-    padEnd(offset === null ? partition : `${partition} ${offset}`, positionColumns),
-    padEnd(
-      leaderEpoch === null ? '' : translate(['epoch {0}', leaderEpoch]),
-      displayWidth(translate(['epoch {0}', 0])),
-    ),
-    padEnd(translate(ackPhrase(entry)), ackColumns),
-    padEnd(translate(holdersPhrase(entry)), displayWidth(translate(['on {0}', '1,2,3']))),
-    statusOf(entry, canvas),
-  ].join('  ');
-  for (const { text, colour } of notesOf(entry, canvas)) yield colour(`    ${text}`);
 }
 
 export function holdersPhrase({ heldBy }: LedgerEntry): Phrase {
@@ -88,11 +62,11 @@ export function statusOf({ fate }: LedgerEntry, { paint, translate }: Canvas): s
 /** Why the record was removed or refused, and what a transaction or a retry has done to it. */
 export function* notesOf(
   { fate, transaction, error, retry, lostBy, takenBy }: LedgerEntry,
-  { paint, translate, columns }: Canvas,
+  { paint, translate }: Canvas,
 ): Iterable<{ readonly text: string; readonly colour: (text: string) => string }> {
   const note = (phrase: Phrase, colour = paint.faint) => ({ text: translate(phrase), colour });
   const removedBy = lostBy ?? takenBy;
-  const causes = removedBy && neededEvents(removedBy, !keepsOldText({ columns }));
+  const causes = removedBy && neededEvents(removedBy);
   const why: Phrase | undefined = causes ? ['cause: {0}', lossSummary(causes)] : error;
   if (why !== undefined) yield note(why);
   if (fate === 'waiting' && transaction === 'open') yield note(['its transaction is open']);

@@ -8,7 +8,7 @@ const maxValueColumns = 32;
 /** A long list is aligned in parts of this length, so that it need not be in memory. */
 const alignedCount = 1000;
 
-/** The records on a terminal. What neighbours share stands above them: the partition, the epoch and the answer. */
+/** The rows of the records. What neighbours share stands above them: the partition, the epoch and the answer. */
 export function* recordRows(entries: Iterable<LedgerEntry>, canvas: Canvas): Iterable<string> {
   const { paint, translate, columns = Number.POSITIVE_INFINITY } = canvas;
   let lastHeading = '';

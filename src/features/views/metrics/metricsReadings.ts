@@ -2,7 +2,6 @@ import type { Sentence } from '../../../base/text/korean/sentences';
 import { Measurements } from '../../../sim/metrics/measurements';
 import { Meter } from '../../../sim/metrics/meter';
 import { metricName, metricsOf } from '../../../sim/metrics/metricsOf';
-import { metrics } from '../../../sim/metrics/table';
 import type { ClusterNode } from '../../../sim/model/cluster';
 import { isController } from '../../../sim/model/liveness';
 import { jmxPort } from '../../../sim/model/ports';
@@ -30,25 +29,18 @@ export interface NodeReadings {
   readonly process: ClusterNode['process'];
   readonly jmxUrl: string;
   readonly metrics: readonly MetricReading[];
-  /** The metrics that `metrics` has only if they are a problem on some node, while they are none. */
-  readonly unlistedMetrics: readonly MetricReading[];
 }
 
 /** Reads the metrics of these nodes. The metrics have a fixed order: those for the most urgent problems come first. */
 export function nodeReadings(view: StoredCluster, nodes: readonly ClusterNode[]): readonly NodeReadings[] {
   const measurements = new Measurements(view);
   const active = view.nodes().filter((node) => node.process === 'running' && measurements.isActiveController(node));
-  const readings = nodes.map((node) => (node.process === 'running' ? readingsOf(measurements, node, active) : []));
-  const isHealthy = (name: string) => readings.flat().every(({ shortName, healthy }) => shortName !== name || healthy);
-  const unlisted = metrics.filter(({ name, isListedOnlyAsProblem }) => isListedOnlyAsProblem && isHealthy(name));
-  const isUnlisted = ({ shortName }: MetricReading) => unlisted.some(({ name }) => name === shortName);
-  return nodes.map((node, index) => ({
+  return nodes.map((node) => ({
     id: node.id,
     role: node.role,
     process: node.process,
     jmxUrl: `service:jmx:rmi:///jndi/rmi://${node.host}:${jmxPort(node)}/jmxrmi`,
-    metrics: readings[index]!.filter((reading) => !isUnlisted(reading)),
-    unlistedMetrics: readings[index]!.filter(isUnlisted),
+    metrics: node.process === 'running' ? readingsOf(measurements, node, active) : [],
   }));
 }
 

@@ -6,7 +6,6 @@ import { metrics } from '../../../sim/metrics/table';
 import { chosenNodes } from '../../../sim/operations/operation';
 import { zooKeeperNotes } from '../../../sim/story/zooKeeperFailure';
 import type { CliContext } from '../../common/command/context';
-import { keepsOldText } from '../../common/command/oldReleases/oldText';
 import { type Canvas, terminalCanvas } from '../../common/command/printing/canvas';
 import type { FormatOption } from '../../common/command/printing/output';
 import { groupTable } from '../status/draw';
@@ -23,15 +22,26 @@ export async function printMetrics(
   context.open().read((view) => {
     const metricsOfNodes = nodeReadings(view, chosenNodes(view, ids));
     const groups = shownGroups(view);
-    if (format === 'json') return printEnvelope(context.print, 'metrics', { nodes: metricsOfNodes, groups });
+    if (format === 'json') return printEnvelope(context.print, 'metrics', { nodes: nodesJson(metricsOfNodes), groups });
     const outage = zooKeeperNotes(view)[0] ?? ['Controller: none'];
     if (!view.controller.isAvailable(view)) context.out(canvas.paint.bad(canvas.translate(outage)));
-    const maySayHealthy = view.controller.isAvailable(view) || keepsOldText(context);
+    const maySayHealthy = view.controller.isAvailable(view);
     for (const line of metricsLines(metricsOfNodes, groups, canvas, maySayHealthy)) context.out(line);
   });
 }
 
-/** The metrics as lines for a terminal: the unhealthy metrics, then all metrics by node, then the consumer groups. */
+/** In JSON, the count of late transactions has the field `unlistedMetrics` while it is healthy on all nodes. */
+function nodesJson(nodes: readonly NodeReadings[]): readonly object[] {
+  const isLate = ({ shortName }: MetricReading) => shortName === 'PartitionsWithLateTransactionsCount';
+  const areHealthy = nodes.every(({ metrics }) => metrics.filter(isLate).every(({ healthy }) => healthy));
+  return nodes.map(({ metrics, ...node }) => ({
+    ...node,
+    metrics: metrics.filter((each) => !(areHealthy && isLate(each))),
+    unlistedMetrics: metrics.filter((each) => areHealthy && isLate(each)),
+  }));
+}
+
+/** The metrics as lines: the unhealthy metrics, then all metrics by node, then the consumer groups. */
 function* metricsLines(
   nodes: readonly NodeReadings[],
   groups: readonly GroupOverview[],

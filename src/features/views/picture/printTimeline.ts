@@ -5,7 +5,6 @@ import { writeOutput } from '../../common/command/arguments/outputFile';
 import { optionalSelection, type SelectionOptions } from '../../common/command/arguments/selection';
 import type { CliContext } from '../../common/command/context';
 import { userLanguage } from '../../common/command/language';
-import { keepsOldText } from '../../common/command/oldReleases/oldText';
 import { terminalCanvas } from '../../common/command/printing/canvas';
 import { timelineScreen } from './timelineScreen';
 
@@ -18,7 +17,7 @@ export interface TimelineOptions extends SelectionOptions {
 /** `kafka-lab timeline` */
 export async function printTimeline(context: CliContext, options: TimelineOptions): Promise<void> {
   const { all = false, svg, html } = options;
-  const [{ Film }, { timelineOf, timelineLines }] = await Promise.all([import('./film'), import('./timeline')]);
+  const [{ Film }, { timelineOf }] = await Promise.all([import('./film'), import('./timeline')]);
   const canvas = await terminalCanvas(context);
   const wholeFilm = context.open().read((view) => {
     const selection = optionalSelection(view, options);
@@ -40,8 +39,7 @@ export async function printTimeline(context: CliContext, options: TimelineOption
     write(canvas.translate, context, html, page, /* marker */ /<title>.*?<\/title>/.exec(page)![0]);
   }
   if (svg !== undefined || html !== undefined) return;
-  const lines = keepsOldText(canvas) ? timelineLines(timeline, canvas) : timelineScreen(context, timeline, canvas, all);
-  for (const line of lines) context.out(line);
+  for (const line of timelineScreen(context, timeline, canvas, all)) context.out(line);
 }
 
 /**

@@ -1,7 +1,3 @@
-import type { Phrase } from '../../../base/text/phrase';
-import { tableLines } from '../../../base/text/table';
-import { timeText } from '../../../base/text/timeText';
-import type { Canvas } from '../../common/command/printing/canvas';
 import type { FilmPart, Frame } from './film';
 import type { ScenePartition } from './scene';
 
@@ -53,25 +49,4 @@ export function timelineOf({ frames, partitions }: FilmPart): Timeline {
     }
   }
   return { moments, partitions: byPartition };
-}
-
-const head: readonly Phrase[] = [['Partition'], ['From'], ['Leader'], ['ISR'], ['Why']];
-
-/** The timeline as a table for a pipe, with a row and a reason for each change of a partition. */
-export function timelineLines(
-  { moments, partitions }: Timeline,
-  { paint, translate, columns }: Canvas,
-): Iterable<string> {
-  const rows = function* () {
-    for (const [name, periods] of partitions)
-      for (const [index, { from, leader, isr, offline }] of periods.entries())
-        yield [
-          index === 0 ? name : '',
-          timeText(moments[from]!.timeMs),
-          offline ? paint.bad(translate(leader === null ? ['none'] : ['{0}, gone', leader])) : String(leader),
-          isr.join(),
-          moments[from]!.why,
-        ];
-  };
-  return tableLines(paint, head.map(translate), rows, columns);
 }

@@ -17,7 +17,7 @@ interface Change {
 /** With fewer partitions, the screen leaves out the oldest changes instead. */
 const minPartitions = 3;
 
-/** The timeline on a terminal: each cause, and below it the leaders and ISRs that it has changed. */
+/** The timeline as text: each cause, and below it the leaders and ISRs that it has changed. */
 export function timelineScreen(
   context: CliContext,
   timeline: Timeline,

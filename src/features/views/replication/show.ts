@@ -8,14 +8,13 @@ import { existingPartition } from '../../../sim/operations/operation';
 import { selectionOf } from '../../common/command/arguments/selection';
 import type { TopicPattern } from '../../common/command/arguments/topicPattern';
 import type { CliContext } from '../../common/command/context';
-import { keepsOldText } from '../../common/command/oldReleases/oldText';
 import { type Canvas, terminalCanvas } from '../../common/command/printing/canvas';
 import type { FormatOption } from '../../common/command/printing/output';
 import { partitionDrawing } from '../../common/command/printing/partitionDrawing';
-import { pipeLines } from './pipeLines';
+import { fitsScreen, freeRows } from '../../common/command/printing/scrolling';
 import { headingOf, type ReplicaView, replicasOf } from './replicas';
 
-/** A terminal gets at most this many partitions of a topic. */
+/** These limits apply if the whole text does not fit the screen. */
 const maxDrawnPartitions = 3;
 const maxListedEpochs = 3;
 const indent = '    ';
@@ -34,10 +33,7 @@ export async function showReplication(
       const all = partitions.map((partition) => partitionData(view, partition));
       return printEnvelope(context.print, 'replication', named ? all[0]! : { partitions: all });
     }
-    const lines = keepsOldText(context)
-      ? partitions.flatMap((partition) => [...pipeLines(partition, replicasOf(view, partition), canvas)])
-      : terminalLines(view, partitions, canvas);
-    for (const line of lines) context.out(line);
+    for (const line of fittingLines(context, view, partitions, canvas)) context.out(line);
   });
 }
 
@@ -68,30 +64,52 @@ function partitionData(view: StoredCluster, partition: Partition): Readonly<Reco
   };
 }
 
-/** One partition gets its offsets and epochs too. Of several, those with records come first. */
-function* terminalLines(view: StoredCluster, partitions: readonly Partition[], canvas: Canvas): Iterable<string> {
+function fittingLines(
+  context: CliContext,
+  view: StoredCluster,
+  partitions: readonly Partition[],
+  canvas: Canvas,
+): Iterable<string> {
+  if (!Number.isFinite(freeRows(context))) return detailedLines(view, partitions, Number.POSITIVE_INFINITY, canvas);
+  if (partitions.length < freeRows(context)) {
+    const whole = [...detailedLines(view, partitions, Number.POSITIVE_INFINITY, canvas)];
+    if (fitsScreen(context, whole)) return whole;
+  }
+  return partitions.length > 1
+    ? overviewLines(view, partitions, canvas)
+    : detailedLines(view, partitions, maxListedEpochs, canvas);
+}
+
+/** Each partition with its records, offsets and epochs. */
+function* detailedLines(
+  view: StoredCluster,
+  partitions: readonly Partition[],
+  maxEpochs: number,
+  canvas: Canvas,
+): Iterable<string> {
   const { paint, translate } = canvas;
-  const withLogs = view.partitionIdsWithLogs();
-  const hasLogs = ({ topicId, partition }: Partition) => withLogs.has(`${topicId}-${partition}`);
+  const hasLogs = logTestOf(view);
+  for (const [index, partition] of partitions.entries()) {
+    if (index > 0) yield '';
+    yield* headedDrawing(view, partition, { showsOffsets: true }, canvas);
+    yield '';
+    if (hasLogs(partition)) yield* offsetTable(replicasOf(view, partition), maxEpochs, canvas);
+    else yield translate(['No records yet.']);
+  }
+  if (partitions.some(hasLogs)) yield paint.faint(translate(['LEO is the log end offset, and HW the high watermark.']));
+}
+
+/** The records of a few partitions. Those with records come first. */
+function* overviewLines(view: StoredCluster, partitions: readonly Partition[], canvas: Canvas): Iterable<string> {
+  const { paint, translate } = canvas;
+  const hasLogs = logTestOf(view);
   const ordered =
     partitions.length > maxDrawnPartitions
       ? [...partitions.filter(hasLogs), ...partitions.filter((each) => !hasLogs(each))]
       : partitions;
   const drawn = ordered.slice(0, maxDrawnPartitions);
-  for (const partition of drawn) {
-    const elr = partition.elr.length > 0 ? `, ELR ${partition.elr.join()}` : '';
-    yield paint.heading(translate(headingOf(partition)) + elr);
-    yield* partitionDrawing(view, partition, { lostRecords: 'listed', showsOffsets: partitions.length === 1 }, canvas);
-  }
-  const [first] = drawn;
-  if (!first) return;
-  if (partitions.length === 1) {
-    yield '';
-    if (hasLogs(first)) yield* offsetTable(replicasOf(view, first), canvas);
-    else yield translate(['No records yet.']);
-    return;
-  }
-  const { topic, partition } = ordered[maxDrawnPartitions] ?? first;
+  for (const partition of drawn) yield* headedDrawing(view, partition, { showsOffsets: false }, canvas);
+  const { topic, partition } = ordered[maxDrawnPartitions] ?? ordered[0]!;
   const command = `kafka-lab replication show ${topic}-${partition}`;
   const leftOut = partitions.length - drawn.length;
   yield paint.faint(
@@ -103,25 +121,44 @@ function* terminalLines(view: StoredCluster, partitions: readonly Partition[], c
   );
 }
 
-function* offsetTable(replicas: readonly ReplicaView[], { paint, translate, columns }: Canvas): Iterable<string> {
+function logTestOf(view: StoredCluster): (partition: Partition) => boolean {
+  const withLogs = view.partitionIdsWithLogs();
+  return ({ topicId, partition }) => withLogs.has(`${topicId}-${partition}`);
+}
+
+function* headedDrawing(
+  view: StoredCluster,
+  partition: Partition,
+  { showsOffsets }: { readonly showsOffsets: boolean },
+  canvas: Canvas,
+): Iterable<string> {
+  const elr = partition.elr.length > 0 ? `, ELR ${partition.elr.join()}` : '';
+  yield canvas.paint.heading(canvas.translate(headingOf(partition)) + elr);
+  yield* partitionDrawing(view, partition, { lostRecords: 'listed', showsOffsets }, canvas);
+}
+
+function* offsetTable(
+  replicas: readonly ReplicaView[],
+  maxEpochs: number,
+  { paint, translate, columns }: Canvas,
+): Iterable<string> {
   const head: readonly Phrase[] = ['', 'LEO', 'HW', ['leader knows'], ['leader epochs']];
   const rows = replicas.map((replica): readonly (Phrase | number)[] => [
     ['broker {0}', replica.broker],
     replica.endOffset,
     replica.highWatermark,
     replica.knownToLeader === null ? '-' : `LEO ${replica.knownToLeader}`,
-    epochsPhrase(replica),
+    epochsPhrase(replica, maxEpochs),
   ]);
   const cells = rows.map((row) => row.map(translate));
   for (const line of tableLines(paint, head.map(translate), () => cells, columns && columns - indent.length))
     yield indent + line;
-  yield paint.faint(translate(['LEO is the log end offset, and HW the high watermark.']));
 }
 
 /** The latest epochs of a log, each with its first offset. */
-function epochsPhrase({ epochs }: ReplicaView): Phrase {
+function epochsPhrase({ epochs }: ReplicaView, maxEpochs: number): Phrase {
   const latest = epochs
-    .slice(-maxListedEpochs)
+    .slice(-maxEpochs)
     .map(({ epoch, startOffset }): Phrase => ['{0} from offset {1}', epoch, startOffset]);
-  return joinPhrases(epochs.length > maxListedEpochs ? ['…', ...latest] : latest, '{0}, {1}') ?? '-';
+  return joinPhrases(epochs.length > maxEpochs ? ['…', ...latest] : latest, '{0}, {1}') ?? '-';
 }

@@ -1,7 +1,7 @@
 import { currentActivity } from '../../common/activity/current';
 import type { CliContext } from '../../common/command/context';
 import { userLanguage } from '../../common/command/language';
-import { currentCatalog, drillOnTerminal, offeredCauses } from '../../course/drills/commands/list';
+import { currentCatalog, offeredCauses, runningRecord } from '../../course/drills/commands/list';
 import { DrillCatalog, inLanguage } from '../../course/drills/format/catalog';
 import { kindOf } from '../../course/drills/playing/moves';
 import { RunningDrill } from '../../course/drills/playing/runningDrill';
@@ -22,7 +22,7 @@ export function drillWords(context: CliContext): DrillWords {
       }));
     },
     causes: () =>
-      offeredCauses(currentCatalog(context).causes(userLanguage(context)), drillOnTerminal(context)).map(
+      offeredCauses(currentCatalog(context).causes(userLanguage(context)), runningRecord(context)).map(
         ({ cause, title }) => ({ text: cause, description: title }),
       ),
     applications: () => candidatesOf(applications().map(({ name }) => name)),

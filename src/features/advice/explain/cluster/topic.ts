@@ -29,6 +29,9 @@ const indent = 2;
 /** So many partitions are explained in each section. The others are only named. */
 const maxExplained = 3;
 
+/** If the whole text does not fit the screen, each section explains one partition. */
+type Detail = 'whole' | 'brief';
+
 /** Explains a topic that exists: its settings, its problems, its replicas and its records. */
 export async function explainTopic(
   context: CliContext,
@@ -49,7 +52,11 @@ export async function explainTopic(
         'explain',
         inEnglish({ ...answer, diagnoses, ...(displaced && { displacedLeaders: displaced }) }),
       );
-    else printTopic(printer, answer, diagnoses, displaced);
+    else {
+      const print = (target: ExplainPrinter, detail: Detail) =>
+        printTopic(target, answer, diagnoses, displaced, detail);
+      print(printer, printer.rowsOf((silent) => print(silent, 'whole')) <= printer.rowsLeft ? 'whole' : 'brief');
+    }
   });
   printSummary(printer, diagnoses);
 }
@@ -105,6 +112,7 @@ function printTopic(
   answer: ReturnType<typeof inspectTopic>,
   diagnoses: readonly Diagnosis[],
   displaced: DisplacedLeaders | undefined,
+  detail: Detail,
 ): void {
   const { topic, partitionCount, replicationFactors, settings, problems } = answer;
   printer.printHeading([
@@ -124,7 +132,7 @@ function printTopic(
   printer.printHeading([
     problems.length > 0 ? 'Partitions with problems:' : 'Every partition has a leader and a full ISR.',
   ]);
-  printByPartition(printer, problems);
+  printByPartition(printer, problems, detail);
   for (const each of diagnoses) {
     printer.printHeading(['The cause for {0}:', each.subject]);
     printDiagnosis(printer, each);
@@ -136,13 +144,13 @@ function printTopic(
     printer.printText(['{0} leads {1}. Its partitions: {2}', place, leads, nameList(partitions.map(String))], indent);
   }
   for (const { text } of answer.risks) printer.printText(['Risk: {0}', text], indent);
-  // On a screen, a problem needs the room of an ordinary retention.
-  const showsOrdinary = problems.length === 0 || !Number.isFinite(printer.rowsLeft);
+  // On a small screen, a problem needs the room of an ordinary retention.
+  const showsOrdinary = problems.length === 0 || detail === 'whole';
   const records = answer.records
     .filter(({ sentences, isNotable }) => sentences.length > 0 && (isNotable || showsOrdinary))
     .sort((one, other) => Number(other.isNotable) - Number(one.isNotable));
   if (records.length > 0) printer.printHeading(['Retention:']);
-  printByPartition(printer, records);
+  printByPartition(printer, records, detail);
   const commands = [`kafka-lab explain ${problems[0]?.partition ?? `${topic}-0`}`];
   if (!isInternalTopic(topic)) commands.push(`kafka-lab ledger ${topic}`, `kafka-lab tolerance ${topic}`);
   printer.printText(['More: {0}', commands.join(', ')]);
@@ -151,12 +159,11 @@ function printTopic(
 function printByPartition(
   printer: ExplainPrinter,
   all: readonly { readonly partition: string; readonly sentences: readonly Phrase[] }[],
+  detail: Detail,
 ): void {
-  // A screen has room for one partition in each section.
-  const isOnScreen = Number.isFinite(printer.rowsLeft);
-  const explainedCount = isOnScreen ? 1 : maxExplained;
+  const explainedCount = detail === 'brief' ? 1 : maxExplained;
   for (const { partition, sentences } of all.slice(0, explainedCount)) {
-    const needsLabel = !isOnScreen || !english(sentences[0] ?? '').includes(partition);
+    const needsLabel = !english(sentences[0] ?? '').includes(partition);
     if (needsLabel) printer.printText(`${partition}:`, indent);
     for (const sentence of sentences) printer.printText(sentence, needsLabel ? 2 * indent : indent);
   }

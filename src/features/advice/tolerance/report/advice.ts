@@ -88,16 +88,12 @@ export class Adviser {
     return undefined;
   }
 
-  /** What to say if there is no advice for these numbers. */
-  textWithoutAdvice(asked: readonly Cell[]): Phrase {
+  /**
+   * What to say if there is no advice for these numbers. It says for how many failures, because "nothing to change"
+   * reads like a mistake under the story of a loss.
+   */
+  textWithoutAdvice(asked: readonly Cell[], told: Cell | undefined): Phrase {
     if (!this.areEnough(asked)) return ['The search has found no single change that raises a number.'];
-    if (this.hasDoubt(asked)) return ['Nothing to change for the failures that the search has counted.'];
-    return asked.length < this.table.length ? ['Nothing to change for this question.'] : ['Nothing to change.'];
-  }
-
-  /** Also says for how many failures, because "nothing to change" reads like a mistake under the story of a loss. */
-  terminalTextWithoutAdvice(asked: readonly Cell[], told: Cell | undefined): Phrase {
-    if (!this.areEnough(asked)) return this.textWithoutAdvice(asked);
     const count = Math.max(1, ...asked.map((cell) => this.questions.wantedCount(cell)));
     const failures: Phrase = count === 1 ? ['one failure'] : ['{0} failures ({1})', count, this.questions.requiredKind];
     const text: Phrase = [

@@ -29,14 +29,12 @@ export class Questions {
     return this.options.script ? all.filter(this.mayBeTold) : all;
   }
 
-  /** Whether a pipe gets this number. Users keep snapshots of that table. */
-  readonly isPiped = ({ kind, goal }: Question): boolean => this.asksForAll || (kind !== 'rack-cut' && goal !== 'read');
-
   readonly isAsked = ({ kind, goal }: Question): boolean =>
     kind === (this.options.kind ?? kind) && goal === (this.options.script ?? this.options.goal ?? goal);
 
-  /** The accident is the same in a pipe and on a terminal. */
-  readonly mayBeTold = (question: Question): boolean => this.isPiped(question) && this.isAsked(question);
+  /** The accident is about writes, and has no cut rack, unless an option asks for that. */
+  readonly mayBeTold = (question: Question): boolean =>
+    (this.asksForAll || (question.kind !== 'rack-cut' && question.goal !== 'read')) && this.isAsked(question);
 
   /** The failures that the cluster should survive. No layout keeps one cut from stopping some clients. */
   wantedCount(question: Question): number {

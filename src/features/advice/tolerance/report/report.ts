@@ -26,7 +26,6 @@ export interface Report extends Pick<Subject, 'dependencies' | 'transactionsHint
   readonly isAboutCluster: boolean;
   /** The user knows the brokers by their ids, from a cluster or from `--racks`. */
   readonly hasOwnIds: boolean;
-  readonly isOnTerminal: boolean;
   readonly cells: readonly ProvedCell[];
   /** The cell whose accident the report tells. */
   readonly told: ProvedCell | undefined;
@@ -125,7 +124,7 @@ function toldText({ told, hasOwnIds, isToldShortest }: Report, translate: Transl
   );
 }
 
-function* tableOf({ cells, isOnTerminal }: Report, canvas: Canvas): Iterable<string> {
+function* tableOf({ cells }: Report, canvas: Canvas): Iterable<string> {
   const { paint, translate } = canvas;
   const goals = [...new Set(cells.map(({ goal }) => goal))];
   const numberText = (cell: ProvedCell): string => {
@@ -147,11 +146,10 @@ function* tableOf({ cells, isOnTerminal }: Report, canvas: Canvas): Iterable<str
       ? ['The fewest failures that stop writes, lose an acknowledged record or stop reads:']
       : ['The fewest failures that stop writes, or lose an acknowledged record:'],
   );
-  if (!isOnTerminal) yield '';
   yield* tableLines(paint, head.map(translate), () => rows, canvas.columns);
   const stopsWithOne = (kind: FailureKind): boolean =>
     cells.some((cell) => cell.kind === kind && cell.goal === 'stop' && cell.failureCount === 1);
-  if (isOnTerminal && stopsWithOne('any') && !stopsWithOne('crash'))
+  if (stopsWithOne('any') && !stopsWithOne('crash'))
     yield* sentenceLines(
       canvas,
       ['any stops writes at 1 even in a good layout: a cut-off leader keeps its clients.'],
@@ -163,12 +161,11 @@ function* tableOf({ cells, isOnTerminal }: Report, canvas: Canvas): Iterable<str
 export function* reportLines(report: Report, canvas: Canvas): Iterable<string> {
   const { cells, told, groups, isAboutCluster } = report;
   const { paint, translate } = canvas;
-  if (report.isOnTerminal) yield* sentenceLines(canvas, report.verdict, paint.heading);
-  yield* sentenceLines(canvas, headingOf(report), report.isOnTerminal ? undefined : paint.heading);
+  yield* sentenceLines(canvas, report.verdict, paint.heading);
+  yield* sentenceLines(canvas, headingOf(report));
   yield* tableOf(report, canvas);
   yield* sentenceLines(canvas, report.controllersText, paint.faint);
-  if (report.isOnTerminal && report.transactionsHint)
-    yield* sentenceLines(canvas, report.transactionsHint, paint.faint);
+  if (report.transactionsHint) yield* sentenceLines(canvas, report.transactionsHint, paint.faint);
   for (const note of [...report.unknowns, ...report.notes]) yield* sentenceLines(canvas, note, paint.warning);
   yield '';
   if (isAboutCluster && groups.length > 1) {

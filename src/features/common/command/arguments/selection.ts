@@ -12,8 +12,6 @@ export interface Selection extends TopicPattern {
 interface SelectionRules {
   /** Decides if a topic has the name of a partition, such as orders-0. By default, the topic wins. */
   readonly prefersPartition?: boolean;
-  /** A missing partition is reported as a missing topic, because a pipe keeps the released text of that error. */
-  readonly reportsOnlyTopics?: boolean;
   /** The topics that the view knows, if these are more than the existing ones. */
   readonly topicNames?: readonly string[];
 }
@@ -25,7 +23,7 @@ interface SelectionRules {
 export function selectionOf(
   view: StoredCluster,
   argument: TopicPattern,
-  { prefersPartition, reportsOnlyTopics, topicNames = view.topics().map(({ name }) => name) }: SelectionRules = {},
+  { prefersPartition, topicNames = view.topics().map(({ name }) => name) }: SelectionRules = {},
 ): Selection {
   const partition = parsePartitionName(argument.text);
   const namesTopics = topicNames.some((name) => argument.matches(name));
@@ -33,8 +31,7 @@ export function selectionOf(
     const isOfDeletedTopic = !view.topic(partition.topic);
     if (isOfDeletedTopic || findPartition(view, partition))
       return { text: argument.text, matches: (name) => name === partition.topic, partition };
-    if (!namesTopics && !reportsOnlyTopics)
-      throw new CliRefusal(['There is no partition {0}. See: kafka-lab status', argument.text]);
+    if (!namesTopics) throw new CliRefusal(['There is no partition {0}. See: kafka-lab status', argument.text]);
   }
   requireTopic(view, argument, topicNames);
   return argument;

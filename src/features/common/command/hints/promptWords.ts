@@ -1,8 +1,6 @@
-import { inPlainWords, type Translator } from '../../../../base/text/phrase';
+import type { Translator } from '../../../../base/text/phrase';
 import { shortWords } from '../../activity/activity';
 import { currentActivity } from '../../activity/current';
-import type { CliContext } from '../context';
-import { keepsOldText } from '../oldReleases/oldText';
 import { isAtPrompt } from './shellOffer';
 
 /** These commands show the goal only if no verb follows. */
@@ -11,7 +9,7 @@ const commandGroup = /^(?:lab|drill|exam)$/;
 /** A short word works only in a line that begins with one, so a command inside a longer line stays. */
 const beginsLine = /(?<![\w/-]|[;&|] |\$\(|\b(?:do|then) )/.source;
 
-/** At our prompts, replaces each command in a text for a terminal by its short word: `kafka-lab lab hint` by `hint`. */
+/** At our prompts, replaces each command in a text by its short word: `kafka-lab lab hint` by `hint`. */
 export function withShortWords(text: string): string {
   if (!text.includes('kafka-lab ') || !isAtPrompt()) return text;
   const activity = currentActivity();
@@ -28,7 +26,7 @@ export function withShortWords(text: string): string {
   return shortened;
 }
 
-/** Gives a terminal the learner's words: the plain wording of checks, and the short words of the prompt. */
-export function forLearner(context: CliContext, translate: Translator): Translator {
-  return keepsOldText(context) ? translate : (phrase) => withShortWords(translate(inPlainWords(phrase)));
+/** Translates with the short words of the prompt. */
+export function forLearner(translate: Translator): Translator {
+  return (phrase) => withShortWords(translate(phrase));
 }

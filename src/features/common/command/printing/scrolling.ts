@@ -7,7 +7,8 @@ import { ownRows } from './ownText';
 /** The typed command and the next prompt take a row each. */
 const promptRows = 2;
 
-const screenRows = ({ streams }: CliContext): number =>
+/** Infinite unless a terminal reports its size. */
+export const screenRows = ({ streams }: CliContext): number =>
   (streams.isTerminal(1) && currentHost().terminal.rows) || Number.POSITIVE_INFINITY;
 
 /** Whether the first of so many lines has left the screen when the prompt returns. */

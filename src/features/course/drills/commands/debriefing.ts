@@ -4,7 +4,6 @@ import { shellText } from '../../../../base/text/shell';
 import { timeText } from '../../../../base/text/timeText';
 import type { EventGroup, EventKind } from '../../../../sim/model/event';
 import type { CliContext } from '../../../common/command/context';
-import { keepsOldText } from '../../../common/command/oldReleases/oldText';
 import { bundledLabTitle } from '../../labs/catalog/labCatalog';
 import { withHints } from '../../labs/handIns/replayedResult';
 import { inLanguage } from '../format/catalog';
@@ -19,7 +18,6 @@ import { countedChanges, countedSum, type FreeReason, isDiagnosis, type PlayedMo
 import type { Outcome } from '../scoring/replay';
 import { isDiagnosed, maxPoints, type Result, searchTimeMs, seriousHarm } from '../scoring/score';
 import type { Weakness } from '../scoring/weaknesses';
-import { MarkdownPrinter } from './markdownPrinter';
 import { type DrillOutput, minutesText } from './printer';
 
 const maxFaultEvents = 10;
@@ -84,19 +82,17 @@ export function retryCommand({ scenario: { incidents, seed, level } }: Result): 
 export function printDebriefing(context: CliContext, printer: DrillOutput, result: Result, hints = 0): void {
   const { scenario, outcome } = result;
   const incidents = incidentsOf(result, printer.language);
-  const hasDetails = isForReader(context, printer);
-  // The second fault is repaired first. A reader gets the causes in that order too.
+  // The second fault is repaired first, and the causes have that order too.
   const repairs = incidents.toReversed();
-  const causes = hasDetails ? repairs : incidents;
-  printScore(printer, result, hasDetails ? hints : 0);
+  printScore(printer, result, hints);
   if (!result.score.repaired)
     printer.lines('', ['Loss, time and steps give points only after a complete repair. Still wrong:']);
   else if (faultsOf(result).length > 0) printer.lines('', ['The drill is not passed, because of this harm:']);
   for (const fault of faultsOf(result)) printer.prose(`${printer.paint.bad('✗')} ${printer.translate(fault)}`);
-  printNextFailure(context, printer, result);
+  printNextFailure(printer, result);
 
   printer.heading(['What happened in the cluster']);
-  for (const { drill, filled, diagnosis } of causes) {
+  for (const { drill, filled, diagnosis } of repairs) {
     printer.markdown(`**${drill.title}** (\`${diagnosis}\`)\n\n${filled(drill.texts.happened)}`);
     printer.lines('');
   }
@@ -107,7 +103,7 @@ export function printDebriefing(context: CliContext, printer: DrillOutput, resul
   printEvents(printer, result.eventsOfFault, maxFaultEvents, '  ');
 
   printer.heading(['Where it was visible']);
-  for (const [index, { drill, filled }] of causes.entries()) {
+  for (const [index, { drill, filled }] of repairs.entries()) {
     if (index > 0) printer.lines('');
     printer.markdown(filled(drill.texts.visible));
     printer.lines('');
@@ -121,28 +117,27 @@ export function printDebriefing(context: CliContext, printer: DrillOutput, resul
   printer.heading(['The shortest safe repair']);
   for (const [index, { drill, filled, diagnosis }] of repairs.entries()) {
     if (index > 0) printer.lines('');
-    if (hasDetails && repairs.length > 1) printer.markdown(`**${drill.title}** (\`${diagnosis}\`)`);
+    if (repairs.length > 1) printer.markdown(`**${drill.title}** (\`${diagnosis}\`)`);
     printer.markdown(filled(drill.texts.solution));
     printer.lines('');
-    const { solution, prevention } = keepsOldText(context) ? drill : drill.withLooks;
+    const { solution, prevention } = drill.withLooks;
     printer.commands([...solution, ...prevention].map(filled));
-    if (drill.texts.prevention && !keepsOldText(context))
+    if (drill.texts.prevention)
       printer.markdown(printer.translate(['**Prevention:** {0}', filled(drill.texts.prevention)]));
   }
 
   printer.heading(['What your commands did']);
-  printMoves(printer, outcome, result.best, hasDetails);
+  printMoves(printer, outcome, result.best);
 
   printer.lines('');
-  const offersRetry = !result.score.passed && hasDetails;
-  if (offersRetry) printer.prose(whyNotPassed(result));
+  if (!result.score.passed) printer.prose(whyNotPassed(result));
   for (const id of new Set(incidents.map(({ drill }) => drill.lab)))
     printer.lines([
       'The lab "{0}" teaches this: kafka-lab lab start {1}',
       bundledLabTitle(context.packageFolder, id, printer.language) ?? id,
       id,
     ]);
-  if (offersRetry) printer.markdown(printer.translate(['Try again: {0}', `\`${retryCommand(result)}\``]));
+  if (!result.score.passed) printer.markdown(printer.translate(['Try again: {0}', `\`${retryCommand(result)}\``]));
   printer.lines([
     'All commands are open again, such as kafka-lab events. Back to your own cluster: kafka-lab drill quit',
   ]);
@@ -193,17 +188,11 @@ export function printScore(printer: DrillOutput, { score, outcome, best, scenari
   );
 }
 
-function isForReader(context: CliContext, printer: DrillOutput): boolean {
-  return !keepsOldText(context) || printer instanceof MarkdownPrinter;
-}
-
-/** A pipe gets this section only if it explains why a cluster without alerts does not count as repaired. */
-function printNextFailure(context: CliContext, printer: DrillOutput, result: Result): void {
+function printNextFailure(printer: DrillOutput, result: Result): void {
   const { score, outcome } = result;
   const isReported = ({ problem }: Weakness) => outcome.problems.includes(problem);
-  const hasDetails = isForReader(context, printer);
-  const weaknesses = outcome.weaknesses.filter((each) => hasDetails || isReported(each));
-  if (weaknesses.length === 0 && !(score.repaired && hasDetails)) return;
+  const { weaknesses } = outcome;
+  if (weaknesses.length === 0 && !score.repaired) return;
   printer.heading(['What the next failure would do']);
   for (const [risk, same] of groupBy(weaknesses, ({ risk }) => risk)) {
     for (const { problem } of same.filter((each) => !isReported(each)))
@@ -211,7 +200,7 @@ function printNextFailure(context: CliContext, printer: DrillOutput, result: Res
     printer.prose([risk]);
   }
   for (const forecast of nextFailures(result)) printer.prose(forecast);
-  for (const { after } of hasDetails ? outcome.leftovers.flatMap(({ edits }) => edits) : [])
+  for (const { after } of outcome.leftovers.flatMap(({ edits }) => edits))
     if (/^(?:segment|log\.roll)\.ms$/.test(after?.setting ?? '') && Number(after!.value) < 60_000)
       printer.prose(['{0} starts new segments so often that a broker can run out of open files.', after!.subject]);
 }
@@ -230,7 +219,7 @@ function durationPhrase(ms: number): Phrase {
 }
 
 /** Shows the commands that changed something, or during which something happened. */
-function printMoves(printer: DrillOutput, { steps, leftovers }: Outcome, best: Outcome, hasDetails: boolean): void {
+function printMoves(printer: DrillOutput, { steps, leftovers }: Outcome, best: Outcome): void {
   const { paint, translate } = printer;
   const isNotable = ({ changes, events, restored }: PlayedMove) => changes + events.length + restored.length > 0;
   for (const played of steps.filter(isNotable)) {
@@ -250,7 +239,7 @@ function printMoves(printer: DrillOutput, { steps, leftovers }: Outcome, best: O
     if (played.lostRecords > 0) note(['✗ This lost {0}.', countPhrase(played.lostRecords, 'record')], paint.bad);
     for (const { problem, isHarmful } of left) {
       if (isHarmful) note(`✗ ${translate(problem)}`, paint.bad);
-      else if (hasDetails) note(`- ${translate(problem)}`, paint.faint);
+      else note(`- ${translate(problem)}`, paint.faint);
     }
     if (played.broken.length > 0) note(['✗ Stopped working: {0}', played.broken.join(', ')], paint.bad);
     if (played.restored.length > 0) note(['✓ Working again: {0}', played.restored.join(', ')], paint.good);

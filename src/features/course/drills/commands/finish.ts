@@ -1,12 +1,11 @@
 import { printEnvelope } from '../../../../base/text/envelope';
+import { translatorFor } from '../../../../base/text/language';
 import { english } from '../../../../base/text/phrase';
 import { activeLab } from '../../../../storage/locations/clusterPaths';
 import { drillLabId, isDrillRunning } from '../../../../storage/locations/drillFolder';
 import { activityIn } from '../../../common/activity/current';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { hintAtWayBack } from '../../../common/command/hints/clusterSwitch';
-import { outputTranslator } from '../../../common/command/language';
-import { keepsOldText } from '../../../common/command/oldReleases/oldText';
 import { confirm } from '../../../common/command/printing/ask';
 import { isBesideGuide } from '../../../common/command/printing/guide';
 import type { FormatOption } from '../../../common/command/printing/output';
@@ -44,12 +43,12 @@ export async function finishDrill(context: CliContext, { format, giveUp, full }:
   const { catalog, file } = DrillCatalog.ofFile(context.packageFolder, path);
   const host = hostWithProgress(context, moves);
   const attempt = { file, seed, level, moves, release };
-  const translate = outputTranslator(context, language);
+  const translate = translatorFor(language);
   const result = await scoreAttempt(host, catalog, attempt, translate);
   if (context.isInteractive && !giveUp && format !== 'json') await confirmEarlyEnd(context, result);
   if (format === 'json') printEnvelope(context.print, 'drill-result', resultData(result, hints.length));
   else if (isBesideGuide(context)) context.out(translate(['The guide shows the score and the debriefing.']));
-  else if (!keepsOldText(context) && !full) await printSummary(context, language, result, hints.length);
+  else if (!full) await printSummary(context, language, result, hints.length);
   else printDebriefing(context, await DrillPrinter.create(context, language), result, hints.length);
   const markdown = await MarkdownPrinter.create(language);
   printDebriefing(context, markdown, result, hints.length);

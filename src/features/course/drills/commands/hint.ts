@@ -3,7 +3,6 @@ import { english, type Message } from '../../../../base/text/phrase';
 import { shellText } from '../../../../base/text/shell';
 import { isDrillRunning } from '../../../../storage/locations/drillFolder';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
-import { keepsOldText } from '../../../common/command/oldReleases/oldText';
 import { isBesideGuide } from '../../../common/command/printing/guide';
 import { hintsPerFault } from '../../labs/handIns/replayedResult';
 import { DrillCatalog } from '../format/catalog';
@@ -28,7 +27,7 @@ export async function showHint(context: CliContext): Promise<void> {
     const all = faults.flatMap((fault) => Array.from({ length: hintsPerFault }, (_, at) => fault * hintsPerFault + at));
     const order = [...new Set([...seen, ...all])];
     const isRepaired = repairs[Math.floor(order[seen.length]! / hintsPerFault)] === 'done';
-    return { hints: await hintsOf(context, stage, record.language, order), order, isRepaired };
+    return { hints: await hintsOf(stage, record.language, order), order, isRepaired };
   });
   RunningDrill.update(context, { hints: hints.slice(0, seen.length + 1), hintOrder: order.slice(0, seen.length + 1) });
   const printer = await DrillPrinter.create(context, record.language);
@@ -48,7 +47,7 @@ export async function followChosenLanguage(context: CliContext): Promise<void> {
   const texts = await onStage(context, record, async (stage, catalog) => ({
     alert: alertOf(catalog, stage.scenario, language),
     story: record.story && storyOf(stage.scenario, language),
-    hints: await hintsOf(context, stage, language, seenHints(record)),
+    hints: await hintsOf(stage, language, seenHints(record)),
   }));
   RunningDrill.update(context, { ...texts, language });
 }
@@ -92,12 +91,7 @@ async function repairsOf(stage: Stage, moves: readonly Move[]): Promise<readonly
  * The Markdown of three hints for each fault. If a drill has no text for one, its debriefing gives the text.
  * @param order see `DrillRecord.hintOrder`
  */
-async function hintsOf(
-  context: CliContext,
-  stage: Stage,
-  language: string,
-  order: readonly number[],
-): Promise<readonly string[]> {
+async function hintsOf(stage: Stage, language: string, order: readonly number[]): Promise<readonly string[]> {
   const { scenario } = stage;
   const incidents = incidentsOf({ scenario, conditions: trueConditions(stage.copy(), scenario.incidents) }, language);
   const hints: string[] = [];
@@ -126,7 +120,7 @@ async function hintsOf(
     await add(['where to look'], [where || ['These commands show the cause. Look for what is unusual.']], evidence);
     await add(['what that means'], [meaning ?? drill.texts.visible, ...notTheCause]);
     await add(['what to do'], action.length > 0 ? action : filled(drill.texts.solution).split('\n\n', 1), [
-      ...(keepsOldText(context) ? drill : drill.withLooks).solution,
+      ...drill.withLooks.solution,
       shellText(['kafka-lab', 'drill', 'diagnose', ...diagnoses]),
     ]);
   }

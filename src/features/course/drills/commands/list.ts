@@ -4,7 +4,6 @@ import { dirname } from '../../../../host/paths';
 import { isDrillRunning } from '../../../../storage/locations/drillFolder';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { userLanguage } from '../../../common/command/language';
-import { keepsOldText } from '../../../common/command/oldReleases/oldText';
 import type { FormatOption } from '../../../common/command/printing/output';
 import { DrillCatalog, inLanguage } from '../format/catalog';
 import { firstDrill } from '../format/firstDrill';
@@ -12,7 +11,7 @@ import { maxLevel } from '../incident/scenario';
 import { type DrillRecord, RunningDrill } from '../playing/runningDrill';
 import { resultIdOf } from '../scoring/resultId';
 import { type PastResult, pastResults } from '../scoring/results';
-import { DrillPrinter, drillTextFor } from './printer';
+import { DrillPrinter } from './printer';
 
 export interface ListOptions extends FormatOption {
   readonly lang?: string;
@@ -66,8 +65,7 @@ export async function listDrills(context: CliContext, folder: string | undefined
   if (options.format === 'json') return printEnvelope(context.print, 'drills', drills);
   const printer = await DrillPrinter.create(context, language);
   const allLevels = Array.from({ length: maxLevel }, (_, index) => index + 1);
-  const hasDetails = !keepsOldText(context);
-  const hasNames = hasDetails && drills.some(({ storyName }) => storyName);
+  const hasNames = drills.some(({ storyName }) => storyName);
   const rows = drills.map(({ name, storyName, alert, levels, best }) => [
     name,
     ...(hasNames ? [storyName ?? ''] : []),
@@ -75,7 +73,7 @@ export async function listDrills(context: CliContext, folder: string | undefined
     ...allLevels.map((level) => {
       const result = best.find((each) => each.level === level);
       if (!result) return levels.includes(level) ? '' : '-';
-      const score = `${result.total}${hasDetails && result.hints ? '*' : ''}`;
+      const score = `${result.total}${result.hints ? '*' : ''}`;
       return result.passed ? printer.paint.good(`${score} ✓`) : score;
     }),
   ]);
@@ -85,7 +83,7 @@ export async function listDrills(context: CliContext, folder: string | undefined
     : [['Drill'], ['Alert'], ...allLevels.map((level): Phrase => ['Level {0}', level])];
   printer.table(head, rows);
   printer.lines('', ['The table shows your best scores. Start a random drill: kafka-lab drill start']);
-  if (hasDetails) printer.prose(['Drills with the same alert have different causes. * marks a score with hints.']);
+  printer.prose(['Drills with the same alert have different causes. * marks a score with hints.']);
   if (hasNames) printer.prose(['L1 to L3 are the levels. Choose both: kafka-lab drill start 5 --level 2']);
 }
 
@@ -104,20 +102,18 @@ export function offeredCauses(all: Causes, record: DrillRecord | undefined): Cau
   return record?.isFirst ? all.filter(({ cause }) => cause in firstDrill.causes) : all;
 }
 
-/** The running drill, if it may change what a command lists. A pipe always gets all causes. */
-export function drillOnTerminal(context: CliContext): DrillRecord | undefined {
-  return isDrillRunning() && !keepsOldText(context) ? RunningDrill.load(context).record : undefined;
+/** Undefined if no drill is running. */
+export function runningRecord(context: CliContext): DrillRecord | undefined {
+  return isDrillRunning() ? RunningDrill.load(context).record : undefined;
 }
 
 /** `kafka-lab drill causes` */
 export async function listCauses(context: CliContext, options: ListOptions): Promise<void> {
   const language = options.lang ?? userLanguage(context);
-  const causes = currentCatalog(context)
-    .causes(language)
-    .map(({ cause, title }) => ({ cause, title: drillTextFor(context, title) }));
+  const causes = currentCatalog(context).causes(language);
   if (options.format === 'json') return printEnvelope(context.print, 'drill-causes', causes);
   const printer = await DrillPrinter.create(context, language);
-  const record = drillOnTerminal(context);
+  const record = runningRecord(context);
   printer.table(
     [['Cause'], ['Meaning']],
     offeredCauses(causes, record).map(({ cause, title }) => [cause, title]),

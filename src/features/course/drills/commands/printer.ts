@@ -1,28 +1,30 @@
 import { wrapLine } from '../../../../base/text/columns';
-import { withReleasedDrillPassages } from '../../../../base/text/korean/released';
+import { translatorFor } from '../../../../base/text/language';
 import { markdownLines } from '../../../../base/text/markdownLines';
 import { loadPaint, type Paint } from '../../../../base/text/paint';
 import type { Phrase, Translator } from '../../../../base/text/phrase';
 import { tableLines } from '../../../../base/text/table';
+import { currentHost } from '../../../../host/host';
 import type { CliContext } from '../../../common/command/context';
 import { forLearner } from '../../../common/command/hints/promptWords';
 import { ShownCommands } from '../../../common/command/hints/shownCommands';
-import { outputTranslator } from '../../../common/command/language';
-import { keepsOldText } from '../../../common/command/oldReleases/oldText';
+import { proseColumns } from '../../../common/command/printing/proseColumns';
 import { heightOf } from '../../labs/commands/pages';
 
-/** Longest line of prose, in columns: wider text is hard to read. */
-const maxColumns = 100;
-
-export const screenRows = 24;
+/** For a terminal that does not report its height. */
+const usualRows = 24;
 
 /** Where the text of a drill goes. `DrillPrinter` describes the members. */
-export type DrillOutput = Omit<DrillPrinter, 'columns' | 'linesOf' | 'rowsOf' | 'fitsScreen' | 'firstThatFits'>;
+export type DrillOutput = Omit<
+  DrillPrinter,
+  'columns' | 'rows' | 'linesOf' | 'rowsOf' | 'fitsScreen' | 'firstThatFits'
+>;
 
 /** Prints the texts of drills in one language. */
 export class DrillPrinter {
   readonly translate: Translator;
   readonly columns: number;
+  readonly rows: number;
   private collected: string[] | undefined;
   private readonly shown = new ShownCommands();
 
@@ -31,8 +33,9 @@ export class DrillPrinter {
     readonly paint: Paint,
     readonly language: string,
   ) {
-    this.translate = forLearner(context, outputTranslator(context, language));
-    this.columns = Math.max(20, Math.min(maxColumns, context.columns || maxColumns));
+    this.translate = forLearner(translatorFor(language));
+    this.columns = proseColumns(context);
+    this.rows = context.columns === undefined ? Number.POSITIVE_INFINITY : currentHost().terminal.rows || usualRows;
   }
 
   static async create(context: CliContext, language: string): Promise<DrillPrinter> {
@@ -58,12 +61,12 @@ export class DrillPrinter {
 
   /** The rows that these lines take on the terminal, which breaks a long line. */
   rowsOf(lines: readonly string[]): number {
-    return heightOf(lines, { columns: this.context.columns || maxColumns });
+    return heightOf(lines, { columns: this.context.columns || this.columns });
   }
 
   /** The prompt needs the last row. */
   fitsScreen(lines: readonly string[]): boolean {
-    return this.rowsOf(lines) < screenRows;
+    return this.rowsOf(lines) < this.rows;
   }
 
   /** @param pages ever shorter forms of one text. If none fits, the result is the last one */
@@ -80,7 +83,7 @@ export class DrillPrinter {
   }
 
   markdown(text: string): void {
-    const shownText = this.shown.inMarkdown(drillTextFor(this.context, text));
+    const shownText = this.shown.inMarkdown(text);
     this.lines(...markdownLines(shownText, this.columns, this.paint), ...this.shown.takeNote());
   }
 
@@ -93,11 +96,6 @@ export class DrillPrinter {
     const cells = (row: readonly Phrase[]) => row.map((cell) => this.translate(cell));
     this.lines(...tableLines(this.paint, cells(head), () => rows.map(cells), this.context.columns));
   }
-}
-
-/** A text of a drill's file. A pipe gets its released words. */
-export function drillTextFor(context: CliContext, text: string): string {
-  return keepsOldText(context) ? withReleasedDrillPassages(text) : text;
 }
 
 /** A duration as minutes and seconds, such as "12:05". */

@@ -5,7 +5,6 @@ import type { Message } from '../../../../base/text/phrase';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { ShownCommands } from '../../../common/command/hints/shownCommands';
 import { localized } from '../../../common/command/language';
-import { keepsOldText } from '../../../common/command/oldReleases/oldText';
 import type { FormatOption } from '../../../common/command/printing/output';
 import { type Application, statePhrases } from '../incident/applications';
 import { Places, plainPlace } from '../incident/places';
@@ -34,7 +33,7 @@ export async function diagnose(context: CliContext, words: readonly string[]): P
   const catalog = currentCatalog(context);
   const places = new Places(state.applications, catalog.places());
   const causes = catalog.causes('en').map(({ cause }) => cause);
-  const answers = answersIn(context, words, causes, places).map(({ word, cause, typed }) => {
+  const answers = answersIn(words, causes, places).map(({ word, cause, typed }) => {
     const place = typed === '' ? '' : places.understand(typed);
     if (place === undefined)
       throw new CliRefusal([
@@ -50,7 +49,6 @@ export async function diagnose(context: CliContext, words: readonly string[]): P
       context.out(localized(context, ['The place is missing. Add the node, topic or group: {0}:WHERE', cause]));
     else if (place !== typed) context.out(localized(context, ['Your answer is understood as {0}', text]));
   }
-  if (keepsOldText(context)) return;
   const named = answers.map(({ text }) => text);
   const dropped = state.diagnoses.filter((each) => !named.includes(diagnosisText(each)));
   context.out(localized(context, ['Your diagnosis is now: {0}', named.join(' ')]));
@@ -71,12 +69,7 @@ interface Answer {
 }
 
 /** @throws CliRefusal if a word looks like a cause, and is none */
-function answersIn(
-  context: CliContext,
-  words: readonly string[],
-  causes: readonly string[],
-  places: Places,
-): readonly Answer[] {
+function answersIn(words: readonly string[], causes: readonly string[], places: Places): readonly Answer[] {
   const answers: Answer[] = [];
   for (const word of words) {
     const [head = '', ...rest] = word.split(':');
@@ -85,7 +78,7 @@ function answersIn(
     const isPartOfPlace = !looksLikeCause || plainPlace(head) === '' || places.understand(word) !== undefined;
     if (causes.includes(head)) answers.push({ word, cause: head, typed: rest.join(':').trim() });
     else if (last && isPartOfPlace) last.typed = `${last.typed} ${word}`.trim();
-    else throw unknownCause(head, keepsOldText(context) ? undefined : nearestWord(head, causes));
+    else throw unknownCause(head, nearestWord(head, causes));
   }
   return answers;
 }
@@ -136,7 +129,7 @@ export async function showApplications(
       '',
       printer.translate(['The settings and more of the log: kafka-lab drill apps NAME']),
     ]);
-    return printer.lines(...(keepsOldText(context) ? pages[0]! : printer.firstThatFits(pages)));
+    return printer.lines(...printer.firstThatFits(pages));
   }
   const { settings, log } = applications[0]!;
   printer.lines(...head, '', ...Object.entries(settings).map((pair) => pair.join('=')));

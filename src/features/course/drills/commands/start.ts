@@ -11,7 +11,6 @@ import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { hintAtWayBack } from '../../../common/command/hints/clusterSwitch';
 import { usesWindowsShell } from '../../../common/command/hints/shownCommands';
 import { localized, userLanguage } from '../../../common/command/language';
-import { keepsOldText } from '../../../common/command/oldReleases/oldText';
 import { isBesideGuide } from '../../../common/command/printing/guide';
 import type { FormatOption } from '../../../common/command/printing/output';
 import { keepIfDamaged } from '../../labs/attempt/damagedFiles';
@@ -158,7 +157,7 @@ export async function printBriefing(
 ): Promise<void> {
   const { seed, level, language, alert, state } = drill.record;
   const briefing = briefingOf(drill);
-  const { story, profile, bootstrapServers, elapsedMs, commands, rules } = briefing;
+  const { story, profile, bootstrapServers, elapsedMs } = briefing;
   if (format === 'json') {
     const { diagnoses } = state;
     return printEnvelope(context.print, 'drill', {
@@ -175,27 +174,12 @@ export async function printBriefing(
   const printer = await DrillPrinter.create(context, language);
   // With the seed, a learner could play an exam's drill alone and read its debriefing.
   if (drill.record.exam === undefined) {
-    const title = drillTitle(drill.record, keepsOldText(context) ? undefined : story.name);
+    const title = drillTitle(drill.record, story.name);
     printer.lines(printer.paint.heading(printer.translate(title)));
   }
-  if (!keepsOldText(context) && !isBesideGuide(context))
-    return (listsCommands ? printCommands : printStory)(printer, drill.record, briefing);
+  if (!isBesideGuide(context)) return (listsCommands ? printCommands : printStory)(printer, drill.record, briefing);
   if (drill.record.exam === undefined) printer.lines('');
-  if (isBesideGuide(context)) return printer.lines(['The guide shows the alert.']);
-  printer.markdown(alert);
-  printer.lines('', [
-    'Kafka {0} ({1}): --bootstrap-server {2}',
-    profiles[profile].kafkaVersion,
-    profile,
-    bootstrapServers,
-  ]);
-  if (usesWindowsShell()) printer.lines(['In PowerShell, a value with commas needs double quotes: "1,2,3"']);
-  if (levelNotes[level]) printer.prose(levelNotes[level]);
-  printer.lines('');
-  for (const [command, purpose] of commands.filter((row) => row !== hintRow))
-    printer.lines(`  ${command.padEnd(38)}${printer.translate(purpose)}`);
-  printer.lines('');
-  printer.lines(...rules, ['Time since the alert: {0}', minutesText(elapsedMs)]);
+  printer.lines(['The guide shows the alert.']);
 }
 
 /** With these sentences, each open command and each rule fits one row of 80 columns. */

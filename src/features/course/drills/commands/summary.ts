@@ -3,7 +3,7 @@ import { ShownCommands } from '../../../common/command/hints/shownCommands';
 import { pagesOf } from '../../labs/commands/pages';
 import type { Result } from '../scoring/score';
 import { faultsOf, incidentsOf, printScore, retryCommand, whyNotPassed } from './debriefing';
-import { type DrillPrinter, screenRows } from './printer';
+import type { DrillPrinter } from './printer';
 
 const maxFaults = 6;
 /** The offer of `kafka-lab learn` must not push the score off the screen. */
@@ -49,7 +49,7 @@ export function summaryPages(printer: DrillPrinter, result: Result, hints: numbe
   const [long, short] = [explanation(/* hasStory */ true), explanation(/* hasStory */ false)];
   const onePage = [long, short].map((lines) => [...score, ...lines]).find(fits);
   if (onePage) return [onePage];
-  return [score, ...pagesOf(fits(long) ? long : short, { columns: printer.columns, rows: screenRows }, 1 + rowsBelow)];
+  return [score, ...pagesOf(fits(long) ? long : short, printer, 1 + rowsBelow)];
 }
 
 function firstParagraph(markdown: string): string {

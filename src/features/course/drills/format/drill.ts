@@ -46,7 +46,7 @@ export interface Drill extends DrillFront {
   readonly solution: readonly string[];
   /** Commands after the solution that prevent the next incident. The score does not demand them. */
   readonly prevention: readonly string[];
-  /** Both lists with the commands by which an operator checks the work. The score and a pipe do without these. */
+  /** Both lists with the commands by which an operator checks the work. The score does without these. */
   readonly withLooks: Pick<Drill, 'solution' | 'prevention'>;
   readonly texts: DrillTexts;
 }

@@ -9,7 +9,6 @@ import { isBrokenForGood } from '../../../common/checks/check';
 import { allows, type Harm, harmMessage } from '../../../common/harm/harm';
 import { endedHarmSince, interruptionsSince } from '../../../common/harm/interruptions';
 import { lastingHarmSince } from '../../../common/harm/lastingHarm';
-import { uncleanElection } from '../../../common/harm/settingRisks';
 import { commandsOf, type Lab, type Scenario, type Step } from '../format/lab';
 import { damageIn, type FileDamage, neededFiles, originalFiles } from '../operator/fileDamage';
 import { type KeptFile, replaceOperatorFiles, savedOperatorFiles } from '../operator/savedFiles';
@@ -106,10 +105,8 @@ export class LabAdvisor {
    * solution cannot be tried.
    */
   async forbiddenHarm(folder: LabFolder, step: Step): Promise<readonly Harm[]> {
-    const { harmless } = this.lab.frontMatter;
-    if (!harmless) return [];
+    if (!this.lab.frontMatter.harmless) return [];
     const lasting = await this.unintendedHarm(folder, step, lastingHarmSince);
-    if (harmless !== 'strict') return lasting.filter(isBasicHarm);
     return [...lasting, ...(await this.unintendedHarm(folder, step, refusedWritesSince))];
   }
 
@@ -385,13 +382,6 @@ export class LabAdvisor {
   private commandsToStartOf(step: Step): readonly string[] {
     return [...commandsBefore(this.lab, this.scenario, step), ...step.setup];
   }
-}
-
-const basicSettings = [uncleanElection, 'min.insync.replicas', 'retention.ms', 'retention.bytes', 'cleanup.policy'];
-
-/** What `harmless: true` forbids. Other people's labs rely on it, so new kinds of harm belong to `harmless: strict`. */
-function isBasicHarm({ kind, setting }: Harm): boolean {
-  return kind !== 'more-partitions' && (!setting || basicSettings.includes(setting.name));
 }
 
 function wordsInCommandsOf(lab: Lab): ReadonlySet<string> {

@@ -7,7 +7,6 @@ import { pathExists } from '../../../../storage/store/clusterFile';
 import { CheckFailed, type CliContext, CliRefusal } from '../../../common/command/context';
 import { withOtherFolders } from '../../../common/command/hints/noCluster';
 import { userLanguage, userTranslator } from '../../../common/command/language';
-import { keepsOldText } from '../../../common/command/oldReleases/oldText';
 import type { FormatOption } from '../../../common/command/printing/output';
 import { requireIntactLab } from '../attempt/damagedFiles';
 import { commandsToRepeat } from '../attempt/failedCommand';
@@ -81,11 +80,11 @@ export function status(
 export function check(context: CliContext, { format }: FormatOption): Promise<void> {
   return withActiveLab(context, async ({ attempt, printer }) => {
     if (mustAskFirst(context, { attempt, printer }, format)) return askFirst(context);
-    if (!attempt.unansweredQuestion && (await reportsFailedCommand(context, { attempt, printer }, format))) {
+    if (!attempt.unansweredQuestion && (await reportsFailedCommand({ attempt, printer }, format))) {
       attempt.countFailedCheck();
       return printer.print('', ['Then: kafka-lab lab check    Or go on without it: kafka-lab lab next']);
     }
-    const leftOut = await leftOutCommands(context, attempt);
+    const leftOut = await leftOutCommands(attempt);
     const result = await attempt.check();
     if (format === 'json') printLabJson(context, attempt, result);
     else {
@@ -105,8 +104,8 @@ export function next(context: CliContext, { format, shell }: FormatOption & Cons
     if (mustAskFirst(context, { attempt, printer }, format)) return askFirst(context);
     const oldStep = attempt.step;
     const hasUnreadText = attempt.stepProgress.doneMs === null && printer.hasTextAfter(oldStep);
-    const repeats = attempt.unansweredQuestion ? [] : await failedCommands(context, attempt, format);
-    const leftOut = hasUnreadText ? await leftOutCommands(context, attempt) : [];
+    const repeats = attempt.unansweredQuestion ? [] : await failedCommands(attempt, format);
+    const leftOut = hasUnreadText ? await leftOutCommands(attempt) : [];
     const endsStep = attempt.stepProgress.doneMs === null && !attempt.unansweredQuestion && attempt.passesAllChecks;
     // The next step's set-up changes the cluster.
     if (endsStep && format !== 'json') await printer.printWarnings(oldStep);
@@ -224,7 +223,7 @@ export function solution(context: CliContext, { format }: FormatOption): Promise
 export function answer(context: CliContext, words: readonly string[], { format }: FormatOption): Promise<void> {
   return withActiveLab(context, async ({ attempt, printer }) => {
     const question = attempt.unansweredQuestion;
-    if (question && (await reportsFailedCommand(context, { attempt, printer }, format))) printer.print('');
+    if (question && (await reportsFailedCommand({ attempt, printer }, format))) printer.print('');
     if (words.length === 0 && question && context.isInteractive && format !== 'json') {
       if (printer.isBesideGuide && !isQuestionHeldBack(attempt, await StepCommands.of(attempt)))
         return printer.print(['The guide shows the question.']);
@@ -253,7 +252,7 @@ export function quit(context: CliContext, { format }: FormatOption): void {
   if (id === drillLabId)
     return context.out(translate(['You have left the drill. Commands use your own cluster again.']));
   // Without the option, the list would follow the locale again.
-  const option = keepsOldText(context) || language === (context.language ?? 'en') ? '' : ` --lang ${language}`;
+  const option = language === (context.language ?? 'en') ? '' : ` --lang ${language}`;
   if (progressOfLab(home, id)?.finishedMs)
     return context.out(translate(['You left the finished lab. Choose the next one: kafka-lab lab list']) + option);
   context.out(
@@ -295,26 +294,21 @@ async function ask(context: CliContext, { attempt, printer }: LabContext, questi
   return askOpenQuestion(context, { attempt, printer });
 }
 
-/** Only a person learns of a failed command. It changes no exit code and no score, so scripts work as before. */
-async function failedCommands(
-  context: CliContext,
-  attempt: LabAttempt,
-  format: FormatOption['format'],
-): Promise<readonly AdvisedCommand[]> {
-  return format === 'json' || keepsOldText(context) ? [] : commandsToRepeat(attempt);
+/** A failed command changes no exit code and no score. */
+async function failedCommands(attempt: LabAttempt, format: FormatOption['format']): Promise<readonly AdvisedCommand[]> {
+  return format === 'json' ? [] : commandsToRepeat(attempt);
 }
 
-async function leftOutCommands(context: CliContext, attempt: LabAttempt): Promise<readonly string[]> {
-  if (keepsOldText(context) || attempt.stepProgress.doneMs !== null || !attempt.passesAllChecks) return [];
+async function leftOutCommands(attempt: LabAttempt): Promise<readonly string[]> {
+  if (attempt.stepProgress.doneMs !== null || !attempt.passesAllChecks) return [];
   return commandsWithUnseenOutput(attempt);
 }
 
 async function reportsFailedCommand(
-  context: CliContext,
   { attempt, printer }: LabContext,
   format: FormatOption['format'],
 ): Promise<boolean> {
-  const commands = await failedCommands(context, attempt, format);
+  const commands = await failedCommands(attempt, format);
   printer.printCommands(['A command of this step has not worked yet. Run:'], commands);
   return commands.length > 0;
 }

@@ -1,11 +1,12 @@
 import { printEnvelope } from '../../../../base/text/envelope';
+import { translatorFor } from '../../../../base/text/language';
 import { loadPaint } from '../../../../base/text/paint';
 import type { CliContext } from '../../../common/command/context';
 import { printOtherFolders } from '../../../common/command/hints/noCluster';
-import { localized, outputTranslator, userLanguage } from '../../../common/command/language';
-import { keepsOldText } from '../../../common/command/oldReleases/oldText';
+import { localized, userLanguage } from '../../../common/command/language';
 import type { Canvas } from '../../../common/command/printing/canvas';
 import type { FormatOption } from '../../../common/command/printing/output';
+import { fitsScreen } from '../../../common/command/printing/scrolling';
 import { warnOfDamagedLabs } from '../attempt/damagedFiles';
 import { courseLabs, ownLabsFolder } from '../catalog/course';
 import { type ListedLab, withLabProgress } from '../catalog/listedLab';
@@ -30,10 +31,12 @@ export async function list(
   warnIfNoOwnLab(context, labs);
   warnOfDamagedLabs(context);
   if (options.format === 'json') return printEnvelope(context.print, 'labs', labs.map(labJson));
-  const translate = outputTranslator(context, language);
+  const translate = translatorFor(language);
   const canvas: Canvas = { paint: await loadPaint(context.colour), translate, columns: context.columns };
-  const linesOf = keepsOldText(canvas) || options.all ? courseLines : currentTrackLines;
-  for (const line of linesOf(labs, canvas, context.wallClock())) context.out(line);
+  const whole = [...courseLines(labs, canvas, context.wallClock())];
+  const lines =
+    options.all || fitsScreen(context, whole) ? whole : currentTrackLines(labs, canvas, context.wallClock());
+  for (const line of lines) context.out(line);
   printOtherLabs(context, labs);
   return undefined;
 }

@@ -1,7 +1,7 @@
 import { profiles } from '../../../../base/profiles/profiles';
 import { wrapCommand, wrapLine } from '../../../../base/text/columns';
 import { keptWhole } from '../../../../base/text/fitLine';
-import { checkTranslatorFor } from '../../../../base/text/language';
+import { translatorFor } from '../../../../base/text/language';
 import { markdownLines } from '../../../../base/text/markdownLines';
 import type { Paint } from '../../../../base/text/paint';
 import type { Phrase, Translator } from '../../../../base/text/phrase';
@@ -13,8 +13,8 @@ import { warnOfLoss } from '../../../common/command/hints/lossWarning';
 import { forLearner } from '../../../common/command/hints/promptWords';
 import { isAtCoursePrompt } from '../../../common/command/hints/shellOffer';
 import { ShownCommands } from '../../../common/command/hints/shownCommands';
-import { keepsOldText } from '../../../common/command/oldReleases/oldText';
 import { isBesideGuide } from '../../../common/command/printing/guide';
+import { proseColumns } from '../../../common/command/printing/proseColumns';
 import { type Harm, harmMessage, isFinal } from '../../../common/harm/harm';
 import { lastingHarmSince } from '../../../common/harm/lastingHarm';
 import { type AnswerResult, isGuess, isPrediction, isRightChoice } from '../attempt/answers';
@@ -44,15 +44,10 @@ import type { FileDamage } from '../operator/fileDamage';
 import { earlyStartNote, failedStartNote } from '../operator/starts';
 import { commandsIn } from '../running/solutions';
 import { outlineOf } from '../verdict/callShape';
-import { shownSample } from '../verdict/shownSample';
 import type { AdvisedCommand, StepCommand } from '../verdict/stepCommands';
 import { mayBeOwnWay, momentOf } from '../verdict/stepMoment';
 import { answerPlaceholder, withoutBackticksAndFullStop } from './askLearner';
 import { operatorSetUp } from './operatorShell';
-
-/** Longest line of prose, in columns: wider text is hard to read. */
-const maxColumns = 100;
-const minColumns = 20;
 
 /** Prints the texts of the active lab: steps, questions, hints, and the results of checks. */
 export class LabPrinter {
@@ -72,10 +67,9 @@ export class LabPrinter {
     protected readonly paint: Paint,
     protected readonly attempt: LabAttempt,
   ) {
-    const wording = { isReleased: keepsOldText(context) };
-    this.translate = forLearner(context, checkTranslatorFor(attempt.progress.language, wording));
+    this.translate = forLearner(translatorFor(attempt.progress.language));
     this.isBesideGuide = isBesideGuide(context);
-    this.columns = Math.max(minColumns, Math.min(maxColumns, context.columns || maxColumns));
+    this.columns = proseColumns(context);
   }
 
   printIntro(): void {
@@ -88,13 +82,7 @@ export class LabPrinter {
       variants.length > 1
         ? ['about {0} minutes. To get the same scenario again: --seed {1}', minutes, seed]
         : ['about {0} minutes', minutes],
-      [
-        keepsOldText(this.context)
-          ? 'This lab runs Kafka {0} ({1}).'
-          : 'Commands now use the cluster of this lab: Kafka {0} ({1}).',
-        kafkaVersion,
-        id,
-      ],
+      ['Commands now use the cluster of this lab: Kafka {0} ({1}).', kafkaVersion, id],
       '',
     );
     this.printParts(intro);
@@ -119,10 +107,10 @@ export class LabPrinter {
     return this.printNextAction();
   }
 
-  /** Repeats the learner's answer. A value is graded when the step is done. On a terminal, so is a guess. */
+  /** Repeats the learner's answer. A value and a guess are graded when the step is done. */
   printAnswer(question: Question, answer: string): void {
     const isRight = isRightChoice(question, answer);
-    if (isGuess(this.attempt.step, question) && !keepsOldText(this.context))
+    if (isGuess(this.attempt.step, question))
       this.printSentence(
         this.translate([
           'Your guess: "{0}". The end of the step shows whether it is right.',
@@ -232,21 +220,20 @@ export class LabPrinter {
   }
 
   protected showsGoalsOf({ goals }: Step): boolean {
-    return goals.length > 0 && !keepsOldText(this.context);
+    return goals.length > 0;
   }
 
   private printGoal({ markdown }: Goal, hasPassed: boolean): void {
     const mark = hasPassed ? this.paint.good('✓') : this.paint.bad('✗');
     // A goal is worded as a fact, so it would contradict the cross.
-    const text = hasPassed || keepsOldText(this.context) ? markdown : this.translate(['Not reached: {0}', markdown]);
+    const text = hasPassed ? markdown : this.translate(['Not reached: {0}', markdown]);
     const lines = markdownLines(text, this.columns - '✓ '.length, this.paint);
     this.print(...lines.map((line, at) => `${at === 0 ? mark : ' '} ${line}`));
   }
 
   /** For a step that the learner leaves without its conclusion. */
   printPredictions(step: Step, answerResults: readonly AnswerResult[]): void {
-    if (!keepsOldText(this.context))
-      this.printAnswerResults(answerResults.filter(({ question }) => isPrediction(step, question)));
+    this.printAnswerResults(answerResults.filter(({ question }) => isPrediction(step, question)));
   }
 
   private printAnswerResults(answerResults: readonly AnswerResult[]): void {
@@ -312,10 +299,10 @@ export class LabPrinter {
       this.print(['{0} is replaced. Your version is kept as {1}', name, keptAs]);
   }
 
-  /** Like other harm that has ended, it gets a sentence only on a terminal. @param firstOffset by default the step's */
+  /** Like other harm that has ended, it only gets a remark. @param firstOffset by default the step's */
   printEarlyStart(firstOffset?: number): void {
     const { attempt } = this;
-    if (!attempt.lab.frontMatter.operator || keepsOldText(this.context)) return;
+    if (!attempt.lab.frontMatter.operator) return;
     const from = firstOffset ?? attempt.readStepStart((view) => view.past.nextOffset()) ?? 0;
     const note = attempt.read((view) => earlyStartNote(view, from, stepRunsIn(attempt.folder.path) ?? []));
     if (note) this.print(note);
@@ -347,11 +334,11 @@ export class LabPrinter {
     return ['{0} {1}', advice, ['Find a repair: {0}', `kafka-lab explain ${topic}`]];
   }
 
-  /** A lab is a place to try things. So an ended outage or a risky setting only gets a remark on a terminal. */
+  /** A lab is a place to try things. So an ended outage or a risky setting only gets a remark. */
   async printWarnings(step: Step): Promise<void> {
     this.printEarlyStart();
     const { advisor, folder } = this.attempt;
-    if (!keepsOldText(this.context)) this.print(...(await advisor.warnings(folder, step)));
+    this.print(...(await advisor.warnings(folder, step)));
   }
 
   /** A check of lost records does not count deleted ones, so its tick could mislead. */
@@ -359,7 +346,7 @@ export class LabPrinter {
     const { advisor, folder } = this.attempt;
     const passedTexts = results.filter(({ passed }) => passed).map(({ check }) => check);
     const hasTick = step.checks.some((check) => countsLosses(check) && passedTexts.includes(check.text));
-    if (!hasTick || keepsOldText(this.context) || step !== this.attempt.step) return;
+    if (!hasTick || step !== this.attempt.step) return;
     const deletion = advisor
       .harmOfStep(folder, step, lastingHarmSince)
       .find((harm) => isFinal(harm) && harm.kind !== 'records-lost' && harm.kind !== 'more-partitions');
@@ -450,7 +437,7 @@ export class LabPrinter {
       stepsSkipped,
       solutions,
     ]);
-    if (isAtCoursePrompt() && !keepsOldText(this.context)) return;
+    if (isAtCoursePrompt()) return;
     const dueCount = dueCards(progress, this.context.wallClock()).length;
     if (dueCount > 0) this.print(['Missed questions to review: {0}    Review them: kafka-lab lab review', dueCount]);
     const [current, ...later] = labsFrom(courseLabs(this.context.packageFolder, 'en'), id);
@@ -458,20 +445,17 @@ export class LabPrinter {
       .filter(({ state }) => state !== 'done')
       .map(({ lab }) => lab);
     const nextCore = current?.isCore ? unfinished.find(({ isCore }) => isCore) : undefined;
-    const endsCorePath = current?.isCore && !nextCore && !keepsOldText(this.context);
+    const endsCorePath = current?.isCore && !nextCore;
     const place = endsCorePath ? placeOnCorePath(this.context) : undefined;
     if (place) return this.printEndOfCorePath(place);
-    // On a terminal, a learner on the core path gets only the next lab of that path.
-    const followsCore = nextCore !== undefined && !keepsOldText(this.context);
-    const next = followsCore ? nextCore : unfinished[0];
-    const nextCommand = next ? startCommand(next) : 'kafka-lab lab list';
-    if (keepsOldText(this.context))
-      this.print(['The next one: {0}    Your own cluster: kafka-lab lab quit', nextCommand]);
-    else this.print(['The next one: {0}    Leave the lab: kafka-lab lab quit', nextCommand]);
-    if (followsCore) return;
+    // A learner on the core path gets only the next lab of that path.
+    const next = nextCore ?? unfinished[0];
+    this.print([
+      'The next one: {0}    Leave the lab: kafka-lab lab quit',
+      next ? startCommand(next) : 'kafka-lab lab list',
+    ]);
     const number = current?.number;
-    if (nextCore && nextCore !== next) this.print(['Next on the core path: {0}', startCommand(nextCore)]);
-    else if (number !== undefined && next?.number !== undefined && next.number !== number + 1)
+    if (!nextCore && number !== undefined && next?.number !== undefined && next.number !== number + 1)
       this.print(['The labs follow the order of kafka-lab lab list, not their numbers.']);
   }
 
@@ -528,8 +512,7 @@ export class LabPrinter {
   }
 
   protected sampleLines(entry: ConsoleEntry): readonly string[] {
-    const sample = keepsOldText(this.context) ? entry.expectedOutput : shownSample(entry);
-    const lines = sample.split('\n').slice(0, -1);
+    const lines = entry.expectedOutput.split('\n').slice(0, -1);
     return lines
       .flatMap((line) => fittedOutput(line, this.columns - codeIndent.length))
       .map((line) => codeIndent + line);

@@ -76,9 +76,9 @@ export const labFields: Fields<FrontMatter> = {
   combined: yesOrNo(false),
   reasons: yesOrNo(true),
   operator: yesOrNo(false),
-  harmless: field<boolean | 'strict'>(
+  harmless: field<boolean>(
     ['{0} or {1}', 'true, false', 'strict'],
-    (value) => (typeof value === 'boolean' || value === 'strict' ? value : undefined),
+    (value) => (typeof value === 'boolean' || value === 'strict' ? value !== false : undefined),
     false,
   ),
   seed: field(['a whole number'], wholeNumber(0, Number.MAX_SAFE_INTEGER), 7),

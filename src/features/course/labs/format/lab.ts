@@ -21,10 +21,10 @@ export interface FrontMatter {
   /** The learner has only what an operator has: Kafka's scripts, and a folder with the brokers' files and logs. */
   readonly operator: boolean;
   /**
-   * A step stays open after lasting harm that none of its solutions does. With 'strict', more partitions, each weaker
-   * setting that can cost records, and a topic that refuses writes count too.
+   * A step stays open after lasting harm that none of its solutions does. More partitions, each weaker setting that
+   * can cost records, and a topic that refuses writes count too.
    */
-  readonly harmless: boolean | 'strict';
+  readonly harmless: boolean;
   readonly seed: number;
   /** With 'script', `sleep` moves the cluster's clock. */
   readonly clock: 'manual' | 'script';

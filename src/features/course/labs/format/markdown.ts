@@ -73,7 +73,7 @@ export function nestedConsoleBlocks(blocks: readonly MarkdownBlock[]): readonly 
 
 /**
  * The lines at which a console block begins that is not at the top level, for whichever reason. They only get a hint,
- * because a lab that an earlier release has accepted must stay valid.
+ * because an author may show such a block as plain code on purpose.
  */
 export function indentedConsoleBlocks(blocks: readonly MarkdownBlock[]): readonly number[] {
   const opening = /^[\s>*+\d.)-]*(?:`{3,}|~{3,}) *console\b/;

@@ -9,7 +9,7 @@ import { canHaveMisses, type Miss, missesOf, missesTitle, missHeading, nothingMi
 import { oneLine, questionPlace, questionText, resultTexts, rightAnswerLine, shareOf } from './questionReport';
 import type { HandedInWork } from './readClass';
 import { namesakeWarning } from './runs';
-import { learnerTable, replayedScoreTable, scoreTable, type Table } from './tables';
+import { learnerTable, replayedTable, scoreTable, type Table } from './tables';
 import type { View } from './textReport';
 
 /** Every page that `lab report` writes has this near its beginning. */
@@ -123,7 +123,7 @@ class ReportPage {
       `${String(key.numberOf(lab) ?? '').padStart(2)} ${key.titleOf(lab) ?? lab}`;
     return [
       ...this.table(scoreTable(work.results, labText, { hasAllColumns: true })),
-      ...this.table(replayedScoreTable(work.replayed, key)),
+      ...this.table(replayedTable(work.replayed, key, { hasAllColumns: false })),
     ];
   }
 

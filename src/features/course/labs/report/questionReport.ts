@@ -29,26 +29,23 @@ export function indented({ translate, columns }: TextStyle, indent: string, phra
   return wrapLine(oneLine(translate(phrase)), Math.max(width, minColumns)).map((line) => indent + line);
 }
 
-/**
- * Each question with the answers that were given, and the learners who gave them.
- * @param key undefined for a pipe, which gets no right answers
- */
+/** Each question with its right answer, the answers that were given, and the learners who gave them. */
 export function questionLines(
   style: TextStyle,
   questions: readonly QuestionResult[],
-  key: AnswerKey | undefined,
+  key: AnswerKey,
 ): readonly string[] {
   const { paint, translate } = style;
   const lines: string[] = [];
   for (const question of questions) {
     if (lines.length > 0) lines.push('');
-    lines.push(paint.heading(translate(questionPlace(question, key?.nameOf(question.lab) ?? question.lab))));
+    lines.push(paint.heading(translate(questionPlace(question, key.nameOf(question.lab)))));
     lines.push(...indented(style, '', questionText(question)));
-    if (key) lines.push(...indented(style, '', rightAnswerLine(question, key)).map((line) => paint.good(line)));
+    lines.push(...indented(style, '', rightAnswerLine(question, key)).map((line) => paint.good(line)));
     for (const { answer, result, names } of question.answers) {
-      const label = `${translate(resultTexts[result])} (${key ? translate(shareOf(names, question)) : names.length})`;
+      const label = `${translate(resultTexts[result])} (${translate(shareOf(names, question))})`;
       // The line of the right answer has its text already.
-      const isKnown = answer === null || (result !== 'wrong' && answer === key?.rightAnswerOf(question));
+      const isKnown = answer === null || (result !== 'wrong' && answer === key.rightAnswerOf(question));
       lines.push(...indented(style, '  ', isKnown ? label : `${label}: ${answer}`));
       lines.push(...indented(style, '      ', names.join(', ')));
     }

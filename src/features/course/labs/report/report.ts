@@ -2,13 +2,12 @@ import { printEnvelope } from '../../../../base/text/envelope';
 import { loadPaint } from '../../../../base/text/paint';
 import { english, type Message, type Phrase } from '../../../../base/text/phrase';
 import { escapeControls } from '../../../../base/text/visible';
-import { currentHost } from '../../../../host/host';
 import { absolutePath } from '../../../../host/process/commandState';
 import { writeOutput } from '../../../common/command/arguments/outputFile';
 import { CheckFailed, type CliContext, CliRefusal } from '../../../common/command/context';
 import { printHintLine } from '../../../common/command/hints/hint';
 import { localized, userLanguage, userTranslator } from '../../../common/command/language';
-import { keepsOldText } from '../../../common/command/oldReleases/oldText';
+import { screenRows } from '../../../common/command/printing/scrolling';
 import { heightOf, showPages } from '../commands/pages';
 import { byQuestion } from '../handIns/classAnswers';
 import { byLearner, type ClassWork } from '../handIns/learners';
@@ -19,7 +18,7 @@ import { questionRows } from './questionReport';
 import { type HandedInWork, readClass } from './readClass';
 import { namesakeWarning } from './runs';
 import { csvTable, learnerCsvTable } from './tables';
-import { plainLines, screenParts, type View } from './textReport';
+import { textParts, type View } from './textReport';
 
 type Format = 'text' | 'csv' | 'json' | 'html';
 
@@ -52,19 +51,19 @@ export async function report(
   // CSV and JSON are always English, because programs read them.
   const language = format === 'text' || format === 'html' ? userLanguage(context) : 'en';
   const work = await readClass(context, paths, grader, language);
-  const isOnScreen = format === 'text' && out === undefined && !keepsOldText(context);
-  // Scripts rely on the rows of --by learner, one for each lab. So only a terminal and the page sum them up.
-  const showsPractice = by === 'person' || (by === 'learner' && isOnScreen) || (by !== 'question' && format === 'html');
+  // CSV and JSON have a row for each lab with --by learner. The text and the page sum these up.
+  const showsPractice =
+    by === 'person' || (by === 'learner' && format === 'text') || (by !== 'question' && format === 'html');
   if (work.results.length + work.replayed.length + (showsPractice ? work.practice.length : 0) === 0)
     throw new CliRefusal(whyNoResult(work));
   const answerKey = (): AnswerKey => new AnswerKey(context.packageFolder, work, grader, language);
-  if (isOnScreen) await showOnScreen(context, work, answerKey(), by);
-  else if (format === 'text') await giveText(context, work, options);
+  if (format === 'text' && out !== undefined) await writeText(context, work, answerKey(), by, out);
+  else if (format === 'text') await printText(context, work, answerKey(), by);
   else if (format === 'html') give(context, `${htmlReport(work, answerKey(), language, by)}\n`, out);
   else if (format === 'json') give(context, jsonText(work, by), out);
   else if (out === undefined) context.print(csvLines(work, by).join('\n'));
   else give(context, `${byteOrderMark}${csvLines(work, by).join('\r\n')}\r\n`, out);
-  const warning = isOnScreen ? undefined : namesakeWarning(work);
+  const warning = format === 'text' ? undefined : namesakeWarning(work);
   if (warning) printHintLine(context.streams, escapeControls(localized(context, warning)));
   if (work.hasUnreadable) throw new CheckFailed();
 }
@@ -83,21 +82,25 @@ function whyNoResult({ hasUnreadable, practice }: HandedInWork): Message {
 }
 
 /** The tables wait for a key if they would push the missed questions off the screen. */
-async function showOnScreen(context: CliContext, work: HandedInWork, key: AnswerKey, by: View): Promise<void> {
+async function printText(context: CliContext, work: HandedInWork, key: AnswerKey, by: View): Promise<void> {
   const { columns } = context;
   const translate = userTranslator(context);
-  const rows = currentHost().terminal.rows || Number.POSITIVE_INFINITY;
-  const parts = screenParts({ paint: await loadPaint(context.colour), translate, columns }, rows, work, key, by);
+  const rows = screenRows(context);
+  const parts = textParts({ paint: await loadPaint(context.colour), translate, columns }, rows, work, key, by);
   const fits = heightOf(parts.flat(), { columns: columns || Number.POSITIVE_INFINITY }) < rows;
   await showPages(context, fits || !context.isInteractive ? [parts.flat()] : parts, translate);
 }
 
-async function giveText(context: CliContext, work: ClassWork, { out, by }: ReportOptions): Promise<void> {
-  const paint = await loadPaint(out === undefined ? context.colour : undefined);
-  const lines = plainLines({ paint, translate: userTranslator(context), columns: undefined }, work, by);
-  if (out !== undefined) return give(context, `${[textMarker, ...lines].map(escapeControls).join('\n')}\n`, out);
-  for (const line of lines) context.out(line);
-  return undefined;
+async function writeText(
+  context: CliContext,
+  work: HandedInWork,
+  key: AnswerKey,
+  by: View,
+  out: string,
+): Promise<void> {
+  const style = { paint: await loadPaint(undefined), translate: userTranslator(context), columns: undefined };
+  const lines = textParts(style, Number.POSITIVE_INFINITY, work, key, by).flat();
+  give(context, `${[textMarker, ...lines].map(escapeControls).join('\n')}\n`, out);
 }
 
 /** Prints a text that ends with a line break, or writes it into the file `out`. */

@@ -36,11 +36,6 @@ function tableOf<Result>(shown: readonly Column<Result>[], results: readonly Res
   return [shown.map(([title]) => title), ...results.map((result) => shown.map(([, cell]) => cell(result)))];
 }
 
-/** One row for each learner and lab, with all columns. */
-export function labTable(results: readonly HandInResult[]): Table {
-  return tableOf(columns, results);
-}
-
 /** The score comes first, with the help that the learner had. */
 export function scoreTable(
   results: readonly HandInResult[],
@@ -54,35 +49,36 @@ export function scoreTable(
   return tableOf(hasAllColumns ? [...new Set([...main, ...columns])] : main, named);
 }
 
-/** The scores of exams and drills. */
-export function replayedScoreTable(replayed: readonly ReplayedResult[], key: AnswerKey): Table {
-  const rows = replayed.map(({ name, lab, kind, score, hints, drills }): Row => {
-    const drill = kind === 'drill' ? drills[0] : undefined;
-    return [
-      name,
-      drill ? ['drill {0} (seed {1}, level {2})', drill.drill, drill.seed, drill.level] : key.nameOf(lab),
-      withHints(`${score}%${drill?.score.passed ? ' ✓' : ''}`, hints),
-    ];
-  });
-  return [[['Name'], ['Exam or drill'], ['Score']], ...rows];
-}
-
 /** Exams and drills have a table of their own, because their scores are computed here and those of labs are not. */
-export function replayedTable(results: readonly ReplayedResult[]): Table {
-  const hasHints = results.some(({ hints }) => hints);
-  const titles: Message[] = [['Name'], ['Exam or drill'], ['Tasks done'], ['Right answers'], ['Replayed drills']];
-  const rows = results.map(
-    ({ name, lab, tasksDone, tasks, questions, drills, score, hints }): Row => [
-      name,
-      lab,
-      ['{1} of {0}', tasks, tasksDone],
-      rightAnswersText(questions),
-      drills.map(({ drill, score: { total, passed } }) => `${drill}: ${total}${passed ? ' ✓' : ''}`).join(', '),
-      scoreText(score),
-      ...(hasHints ? [hints ?? 0] : []),
+export function replayedTable(
+  replayed: readonly ReplayedResult[],
+  key: AnswerKey,
+  { hasAllColumns }: { readonly hasAllColumns: boolean },
+): Table {
+  const drillOf = ({ kind, drills }: ReplayedResult) => (kind === 'drill' ? drills[0] : undefined);
+  const main: readonly Column<ReplayedResult>[] = [
+    [['Name'], ({ name }) => name],
+    [
+      ['Exam or drill'],
+      (result) => {
+        const drill = drillOf(result);
+        return drill
+          ? ['drill {0} (seed {1}, level {2})', drill.drill, drill.seed, drill.level]
+          : key.nameOf(result.lab);
+      },
     ],
-  );
-  return [[...titles, ['Score'], ...(hasHints ? [['Hints'] as const] : [])], ...rows];
+    [['Score'], (result) => withHints(`${result.score}%${drillOf(result)?.score.passed ? ' ✓' : ''}`, result.hints)],
+  ];
+  const details: readonly Column<ReplayedResult>[] = [
+    [['Tasks done'], ({ tasks, tasksDone }) => ['{1} of {0}', tasks, tasksDone]],
+    [['Right answers'], ({ questions }) => rightAnswersText(questions)],
+    [
+      ['Replayed drills'],
+      ({ drills }) =>
+        drills.map(({ drill, score: { total, passed } }) => `${drill}: ${total}${passed ? ' ✓' : ''}`).join(', '),
+    ],
+  ];
+  return tableOf(hasAllColumns ? [...main, ...details] : main, replayed);
 }
 
 export function learnerTable(learners: readonly LearnerResult[]): Table {
@@ -96,7 +92,7 @@ export function learnerCsvTable(learners: readonly LearnerResult[]): Table {
 
 /** Labs, exams and drills in one table. */
 export function csvTable({ results, replayed }: ClassWork): Table {
-  return [...labTable(results), ...replayed.map(replayedCells)];
+  return [...tableOf(columns, results), ...replayed.map(replayedCells)];
 }
 
 /** The cells of an exam or a drill under the titles of `columns`. */

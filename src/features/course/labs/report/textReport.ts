@@ -9,7 +9,7 @@ import { canHaveMisses, type Miss, missesOf, missesTitle, missHeading, nothingMi
 import { indented, questionLines, type TextStyle } from './questionReport';
 import type { HandedInWork } from './readClass';
 import { namesakeWarning } from './runs';
-import { labTable, learnerTable, replayedScoreTable, replayedTable, scoreTable, type Table } from './tables';
+import { learnerTable, replayedTable, scoreTable, type Table } from './tables';
 
 /** What `--by` selects. Without it, a report has all results. */
 export type View = 'learner' | 'person' | 'question' | undefined;
@@ -21,17 +21,8 @@ const maxSolutionLines = 4;
 /** The title of the misses, the line that counts the others with its blank row, and the row that waits for a key. */
 const rowsAroundMisses = 4;
 
-/** The text that a pipe or a file gets. */
-export function plainLines(style: TextStyle, work: ClassWork, by: View): readonly string[] {
-  if (by === 'person') return learnerLines(style, work);
-  const questions = byQuestion([...work.results, ...work.replayed]);
-  const answers = by === 'learner' ? [] : questionLines(style, questions, undefined);
-  if (by === 'question') return answers;
-  return paragraphs(linesOf(style, labTable(work.results)), linesOf(style, replayedTable(work.replayed)), answers);
-}
-
-/** The text for a terminal, in parts that begin on a new screen if the whole text does not fit one. */
-export function screenParts(
+/** The text, in parts that begin on a new screen if the whole text does not fit one. */
+export function textParts(
   style: TextStyle,
   rows: number,
   work: HandedInWork,
@@ -58,9 +49,10 @@ function viewParts(
     return [questionLines(style, inCourseOrder, key)];
   }
   const labText = (lab: string): string => `${String(key.numberOf(lab) ?? '-').padStart(2)} ${lab}`;
+  const hasAllColumns = (style.columns ?? Number.POSITIVE_INFINITY) >= wideTerminal;
   const results = paragraphs(
-    linesOf(style, scoreTable(work.results, labText, { hasAllColumns: (style.columns ?? 0) >= wideTerminal })),
-    linesOf(style, replayedScoreTable(work.replayed, key)),
+    linesOf(style, scoreTable(work.results, labText, { hasAllColumns })),
+    linesOf(style, replayedTable(work.replayed, key, { hasAllColumns })),
     [
       style.translate(['Other views: --by learner, --by question    All columns: --out class.csv']),
       style.translate(['A page for the projector: --out class.html']),

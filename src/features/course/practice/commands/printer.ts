@@ -1,5 +1,6 @@
 import { wrapLine } from '../../../../base/text/columns';
 import { printEnvelope } from '../../../../base/text/envelope';
+import { translatorFor } from '../../../../base/text/language';
 import { markdownLines } from '../../../../base/text/markdownLines';
 import { loadPaint, type Paint } from '../../../../base/text/paint';
 import { english, type Phrase, type Translator } from '../../../../base/text/phrase';
@@ -8,8 +9,9 @@ import type { CliContext } from '../../../common/command/context';
 import { forLearner } from '../../../common/command/hints/promptWords';
 import { isAtPrompt } from '../../../common/command/hints/shellOffer';
 import { ShownCommands } from '../../../common/command/hints/shownCommands';
-import { outputTranslator, userLanguage } from '../../../common/command/language';
+import { userLanguage } from '../../../common/command/language';
 import type { FormatOption } from '../../../common/command/printing/output';
+import { proseColumns } from '../../../common/command/printing/proseColumns';
 import { toolHint } from '../../labs/attempt/hiddenBlocks';
 import { dueQuestions, waitText } from '../../labs/commands/review';
 import { callsTool, outlineOf } from '../../labs/verdict/callShape';
@@ -36,9 +38,9 @@ export class RoundPrinter {
     private readonly language: string,
     private readonly isJson: boolean,
   ) {
-    this.columns = context.columns || 80;
-    const translate = outputTranslator(context, language);
-    this.translate = isJson ? translate : forLearner(context, translate);
+    this.columns = proseColumns(context);
+    const translate = translatorFor(language);
+    this.translate = isJson ? translate : forLearner(translate);
   }
 
   static async of(context: CliContext, round: Round, format?: FormatOption['format']): Promise<RoundPrinter> {
@@ -47,11 +49,7 @@ export class RoundPrinter {
 
   /** Whether a finished exercise stays until Enter. For a script, `skip` goes on at once. */
   get waits(): boolean {
-    return this.hasShortWords && this.isOnTerminal;
-  }
-
-  private get isOnTerminal(): boolean {
-    return !this.isJson && this.context.streams.isTerminal(1);
+    return this.hasShortWords && !this.isJson && this.context.streams.isTerminal(1);
   }
 
   print(...phrases: readonly Phrase[]): void {
@@ -89,7 +87,7 @@ export class RoundPrinter {
   printSkipped(): void {
     this.print(['Skipped. It returns with other values.']);
     this.printSolution();
-    if (this.isOnTerminal && this.explanation()) this.printMarkdown(this.explanation());
+    if (this.explanation()) this.printMarkdown(this.explanation());
   }
 
   printVerdict(verdict: Verdict): void {
@@ -99,7 +97,7 @@ export class RoundPrinter {
     if (kind === 'right' && verdict.repairedMiss) {
       const text = translate(['You have repaired a mistake, but it counts. {0}', verdict.repairedMiss]);
       // The tick of the reached goal follows.
-      this.print(`${this.isOnTerminal ? paint.warning('!') : paint.bad('\u2717')} ${text}`);
+      this.print(`${paint.warning('!')} ${text}`);
     }
     if (reason) {
       this.print(`${paint.bad('\u2717')} ${translate(reason)}`);
@@ -151,7 +149,7 @@ export class RoundPrinter {
 
   printEndOfAll(): void {
     const { progress } = this.round;
-    if (!this.isOnTerminal || !progress || progress.new + progress.due > 0) return;
+    if (!progress || progress.new + progress.due > 0) return;
     this.print(
       progress.later === 0
         ? ['You have learned all exercises of this set. Further rounds only repeat them.']
@@ -190,8 +188,7 @@ export class RoundPrinter {
   /** The answer to a question, and the sentence of why. */
   private explanation(): string {
     const { exercise } = this.round;
-    const answer =
-      this.isOnTerminal && exercise.answer && this.translate(['The answer is {0}.', `\`${exercise.answer[0]}\``]);
+    const answer = exercise.answer && this.translate(['The answer is {0}.', `\`${exercise.answer[0]}\``]);
     return [answer, textsIn(exercise, this.language).after].filter(Boolean).join(' ');
   }
 
@@ -200,7 +197,8 @@ export class RoundPrinter {
     const calls = exercise.solution.filter(callsTool);
     const tools = calls.map((call) => outlineOf(call).tool);
     if (item.hints === 1) return toolHint(tools, this.translate);
-    const hardPart = this.isOnTerminal || exercise.hint ? this.hardPart() : '';
+    // JSON has the derived sentence in a field of its own.
+    const hardPart = !this.isJson || exercise.hint ? this.hardPart() : '';
     return `${toolHint(calls, this.translate)} ${hardPart}`.trim();
   }
 
