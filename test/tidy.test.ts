@@ -48,7 +48,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'base/jvm': [],
   'base/profiles': ['base/jvm/javaTrim'],
   'base/protocol': [],
-  'base/secrets': inBase('jvm', 'profiles', 'text/textEncoding'),
+  'base/secrets': inBase('jvm', 'profiles', 'text/userText'),
   'base/text': ['base/jvm'],
 
   'sim/model': [...kafkaBasics, 'base/text/phrase'],

@@ -3,6 +3,7 @@ import { profiles } from '../base/profiles/profiles';
 import { wrapWords } from '../base/text/columns';
 import { languageCodes } from '../base/text/language';
 import type { Phrase } from '../base/text/phrase';
+import { UnknownEncoding } from '../base/text/unknownEncoding';
 import { currentActivity } from '../features/common/activity/current';
 import { CheckFailed, type CliContext, CliExit, CliRefusal, CliUsageError } from '../features/common/command/context';
 import { printHintLine, showsHints } from '../features/common/command/hints/hint';
@@ -303,7 +304,7 @@ export async function cli(context: CliContext): Promise<number> {
     await report?.(/* hasSucceeded */ false);
     if (error instanceof CheckFailed) return 1;
     if (error instanceof CliExit) return error.exitCode;
-    if (error instanceof CliRefusal || error instanceof RefusedOperation) {
+    if (error instanceof CliRefusal || error instanceof RefusedOperation || error instanceof UnknownEncoding) {
       const exitCode = fail(error.phrase);
       const hint = typed && error instanceof RefusedOperation && refusedIdsHint(typed, argv, error.acceptedIds);
       if (hint) printHintLine(context.streams, localized(context, hint));

@@ -1,6 +1,6 @@
 import { toBytes, toText } from '../bytes';
 import { parseProperties } from '../jvm/properties';
-import { decodedText } from '../text/textEncoding';
+import { lenientText } from '../text/userText';
 import { placeholder, storedSetting } from './storedSettings';
 import { argumentsOf, isOneOf, isZooKeeperShell, storedShellLines } from './storedWords';
 
@@ -23,7 +23,7 @@ export function storedFile(words: readonly string[], path: string, bytes: Uint8A
   if (follows(jsonOptions)) return toBytes(storedJson(toText(bytes)));
   if (follows(['from-file'])) return toBytes(storedOffsetLines(toText(bytes)));
   // Kafka's tools misread a byte order mark and UTF-16. kafka-lab's own commands do not.
-  return toBytes(storedProperties(words[0] === 'kafka-lab' ? decodedText(bytes) : toText(bytes, 'latin1')));
+  return toBytes(storedProperties(words[0] === 'kafka-lab' ? lenientText(bytes) : toText(bytes, 'latin1')));
 }
 
 /** Whether a file of a command line has records, which are the user's data. */

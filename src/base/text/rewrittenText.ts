@@ -1,40 +1,35 @@
 import { diffArrays } from 'diff';
 import { toBytes } from '../bytes';
-import { decodedText, encodingOf } from './textEncoding';
+import { lineSeparatorOf, withPlainLines } from './userText';
 
 /**
- * The bytes of a file after a change of its text. The encoding and the byte order mark stay. An unchanged line keeps
- * its bytes, and a new line gets the most frequent line end.
- * @param original must pass `isUnicodeText`
- * @param decode the function with which the caller has read the text that it changed
+ * The UTF-8 bytes of a file after a change of its text. A byte order mark and each unchanged line stay as they are. A
+ * new line gets the most frequent line end.
+ * @param stored the characters of the file
+ * @param clean what the caller has done to the file's text before it changed that
  */
-export function rewrittenText(original: Uint8Array, text: string, decode = decodedText): Uint8Array {
-  const encoding = encodingOf(original);
-  const stored = new TextDecoder(encoding, { ignoreBOM: true }).decode(original);
+export function rewrittenText(stored: string, text: string, clean = (plain: string): string => plain): Uint8Array {
   const mark = /^\ufeff*/.exec(stored)![0];
-  const separator = stored.includes('\r') && !stored.includes('\n') ? '\r' : '\n';
+  const separator = lineSeparatorOf(stored);
   const storedLines = linesOf(stored.slice(mark.length), separator);
   const crlfCount = storedLines.filter((line) => line.endsWith('\r\n')).length;
   const lineEnd = crlfCount > 0 && crlfCount >= storedLines.length / 2 ? '\r\n' : separator;
   let result = mark;
   let position = 0;
-  for (const { added, removed, value } of diffArrays(linesOf(decode(original), '\n'), linesOf(text, '\n'))) {
+  for (const { added, removed, value } of diffArrays(
+    linesOf(clean(withPlainLines(stored)), '\n'),
+    linesOf(text, '\n'),
+  )) {
     if (added) result += value.join('').replaceAll('\n', lineEnd);
     else {
       if (!removed) result += storedLines.slice(position, position + value.length).join('');
       position += value.length;
     }
   }
-  return encoding === 'utf-8' ? toBytes(result) : utf16Bytes(result, encoding === 'utf-16le');
+  return toBytes(result);
 }
 
 /** Each line includes its end. */
 function linesOf(text: string, separator: string): string[] {
   return text.split(new RegExp(`(?<=${separator})`));
-}
-
-function utf16Bytes(text: string, isLittleEndian: boolean): Uint8Array {
-  const view = new DataView(new ArrayBuffer(2 * text.length));
-  for (let index = 0; index < text.length; index++) view.setUint16(2 * index, text.charCodeAt(index), isLittleEndian);
-  return new Uint8Array(view.buffer);
 }

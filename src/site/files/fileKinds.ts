@@ -1,4 +1,4 @@
-import { normalizedText } from '../../base/text/textEncoding';
+import { lenientText, withPlainSpaces } from '../../base/text/userText';
 import { isDrillText } from '../../features/course/drills/format/readDrill';
 import { replayedKinds } from '../../features/course/exams/handIn';
 import { mayBePackedLab } from '../../features/course/labs/attempt/packedLab';
@@ -31,12 +31,15 @@ const handInMarkers = [handInKind, bundleKind, ...Object.values(replayedKinds)].
 export function fileKindOf(path: string): FileKind {
   if (isClusterFile(path)) return 'cluster';
   if (mayBePackedLab(path)) return /gz$/.test(path) ? 'other' : 'startedLab';
-  const text = normalizedText(firstBytes(path, headBytes));
+  const text = withPlainSpaces(lenientText(firstBytes(path, headBytes)));
   // The last character may be cut in the middle.
   if (/[\0\ufffd]/.test(text.slice(0, -1))) return 'other';
   if (handInMarkers.some((marker) => text.includes(marker))) return 'handIn';
   if (/\.ya?ml$/i.test(path) && /^tasks:/m.test(text)) return 'exam';
-  if (/\.ya?ml(?:\.txt)?$/i.test(path) && isComposeText(normalizedText(firstBytes(path, composeHeadBytes))))
+  if (
+    /\.ya?ml(?:\.txt)?$/i.test(path) &&
+    isComposeText(withPlainSpaces(lenientText(firstBytes(path, composeHeadBytes))))
+  )
     return 'compose';
   if (!/\.md$/i.test(path)) return isDescribeOutput(text) ? 'describe' : 'text';
   if (languageOf(path) !== undefined || splitFrontMatter(text).yaml === undefined) return 'text';

@@ -2,7 +2,7 @@ import { equalBytes } from '../../base/bytes';
 import type { Result } from '../../base/result';
 import { type Phrase, PhraseError } from '../../base/text/phrase';
 import { rewrittenText } from '../../base/text/rewrittenText';
-import { decodedText, encodingMessage, isUnicodeText } from '../../base/text/textEncoding';
+import { charactersOf, userText } from '../../base/text/userText';
 import { unlessFailed } from '../../base/unlessFailed';
 import { activityIn, currentActivity } from '../../features/common/activity/current';
 import { homeFolder } from '../../host/browser/browserHost';
@@ -74,14 +74,13 @@ export class FileService {
   }
 
   readText(place: Place, path: string): Answer<string> {
-    return asCommand(place, () => decodedText(read(path)));
+    return asCommand(place, () => userText(read(path), path));
   }
 
-  /** Replaces the text of a file, and keeps its encoding and its line ends. */
+  /** Replaces the text of a file, and keeps its line ends. */
   writeText(place: Place, path: string, text: string): Answer<void> {
     return asCommand(place, () => {
-      const before = fileSystem().exists(path) ? read(path) : new Uint8Array();
-      if (!isUnicodeText(before)) throw new PhraseError(encodingMessage(path));
+      const before = fileSystem().exists(path) ? charactersOf(read(path), path) : '';
       withFileErrors(path, 'written', () => replaceUserFile(path, rewrittenText(before, text), 'user'));
     });
   }

@@ -1,4 +1,4 @@
-import { decodedText } from '../../../base/text/textEncoding';
+import { userText } from '../../../base/text/userText';
 import {
   activeLink,
   baseHome,
@@ -38,7 +38,7 @@ export async function open(
   if (pieces.length === 0) return listPlaces(context, base);
   const text = pieces.join(' ');
   if (isLinkName(text)) return returnTo(context, base, requirePlace(base, text));
-  const link = readLink(text === '-' ? decodedText(await context.readInput()) : text);
+  const link = readLink(text === '-' ? userText(await context.readInput(), '-') : text);
   const name = placeNameOf(link);
   if (isOpened(base, name)) return returnTo(context, base, name);
   await requireConsent(context, link, options, drills);

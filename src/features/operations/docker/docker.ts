@@ -1,3 +1,4 @@
+import { UnknownEncoding } from '../../../base/text/unknownEncoding';
 import { notFoundExitCode } from '../../../host/process/exitCodes';
 import { projectOf } from '../../../sim/model/containers';
 import { RefusedOperation } from '../../../sim/operations/operation';
@@ -103,7 +104,8 @@ export async function runDocker(context: DockerContext, argv: readonly string[] 
     const list = ['kafka-lab does not simulate {0}. Its docker has: {1}', call.title, names] as const;
     throw new CliRefusal(withSubstitute(call.title, ['kafka-lab does not simulate {0}', call.title], list));
   } catch (error) {
-    if (!(error instanceof CliRefusal || error instanceof RefusedOperation)) throw error;
+    if (!(error instanceof CliRefusal || error instanceof RefusedOperation || error instanceof UnknownEncoding))
+      throw error;
     printNotes(context, [error.phrase]);
     return 1;
   }

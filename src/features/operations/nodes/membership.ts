@@ -1,6 +1,6 @@
 import { toBytes } from '../../../base/bytes';
 import { parseProperties } from '../../../base/jvm/properties';
-import { decodedText } from '../../../base/text/textEncoding';
+import { userText } from '../../../base/text/userText';
 import { runWaiting } from '../../../base/waiting';
 import { readTextIfReadable } from '../../../host/files/wholeText';
 import { removeBroker } from '../../../sim/cluster/membership';
@@ -91,7 +91,7 @@ export function printNodeConfig(context: CliContext, role: Role, id: number): vo
 function readProperties(path: string): ReadonlyMap<string, string> {
   const text = readTextIfReadable(path, 'latin1');
   if (text === undefined) throw new CliRefusal(["{0} can't be read", path]);
-  const parsed = parseProperties(decodedText(toBytes(text, 'latin1')));
+  const parsed = parseProperties(userText(toBytes(text, 'latin1'), path));
   if (!parsed.ok) throw new CliRefusal(['{0}: {1}', path, parsed.error.message]);
   return parsed.value;
 }

@@ -1,4 +1,4 @@
-import { decodedText } from '../../../base/text/textEncoding';
+import { userText } from '../../../base/text/userText';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { readUnreportedBytes } from '../../../host/files/wholeText';
 import { fileSystem } from '../../../host/host';
@@ -128,7 +128,7 @@ export function textOfFile(path: string): string {
     const bytes = readUnreportedBytes(path);
     if (bytes.length > composeLimits.bytes)
       throw new CliRefusal(['{0} has more than {1} bytes', path, composeLimits.bytes]);
-    return decodedText(bytes);
+    return userText(bytes, path);
   } catch (error) {
     const { code } = error as SystemError;
     if (code === 'ENOENT') throw new CliRefusal(['There is no file {0}', path]);

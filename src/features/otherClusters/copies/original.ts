@@ -1,6 +1,6 @@
 import type { Address } from '../../../base/protocol/network';
 import type { Message } from '../../../base/text/phrase';
-import { normalizedText } from '../../../base/text/textEncoding';
+import { userText, withPlainSpaces } from '../../../base/text/userText';
 import { fileSystem } from '../../../host/host';
 import { pathToOpen } from '../../../host/process/commandState';
 import { fileBytes } from '../../common/command/arguments/fileBytes';
@@ -28,7 +28,10 @@ export async function readOriginal(
   if (configFile !== undefined) throw new CliRefusal(['--command-config needs a running cluster: --like HOST:PORT']);
   const texts: { name: string; text: string }[] = [];
   for (const name of sources)
-    texts.push({ name, text: normalizedText(name === '-' ? await context.readInput() : fileBytes(name)) });
+    texts.push({
+      name,
+      text: withPlainSpaces(userText(name === '-' ? await context.readInput() : fileBytes(name), name)),
+    });
   const cluster = parseSavedOutput(texts);
   const problem = missingPartition(cluster) ?? (cluster.topics.size === 0 ? noTopics : undefined);
   if (problem) {

@@ -1,7 +1,7 @@
-import { toBytes, toText } from '../../../base/bytes';
+import { toText } from '../../../base/bytes';
 import { translatorFor } from '../../../base/text/language';
 import { shellText } from '../../../base/text/shell';
-import { decodedText, isWindowsText } from '../../../base/text/textEncoding';
+import { userText, withPlainLines } from '../../../base/text/userText';
 import { currentHost } from '../../../host/host';
 import type { ShellDisks, StubCall } from '../../../host/interfaces/shell';
 import { currentCommand, runWithState } from '../../../host/process/commandState';
@@ -23,10 +23,9 @@ const defaultTimeoutMs = 30_000;
 /** Runs kafka-lab or one of Kafka's tools as the current command. */
 type RunCall = (call: Call, streams: Streams) => Promise<number>;
 
-/** The text of a script from any editor. */
+/** The text of a script from any editor. @throws UnknownEncoding */
 export function scriptText(script: string | Uint8Array): string {
-  const bytes = typeof script === 'string' ? toBytes(script) : script;
-  return isWindowsText(bytes) ? decodedText(bytes) : toText(bytes);
+  return typeof script === 'string' ? withPlainLines(script) : userText(script, 'script');
 }
 
 /** Runs the script of `cluster.shell` in a new shell. @throws ScriptTimeout */

@@ -1,5 +1,5 @@
-import { toBytes, toText } from '../../../base/bytes';
-import { decodedText, isWindowsText } from '../../../base/text/textEncoding';
+import { equalBytes, toBytes } from '../../../base/bytes';
+import { userText } from '../../../base/text/userText';
 import { currentHost } from '../../../host/host';
 import type { PromptShell, ScriptFile } from '../../../host/interfaces/shell';
 import { currentCommand } from '../../../host/process/commandState';
@@ -105,11 +105,12 @@ function runsAtPrompt(call: Call): boolean {
  * @throws CliExit with the script's exit code, unless it is 0
  */
 async function runScript(context: CliContext, input: Uint8Array, file?: ScriptFile): Promise<void> {
-  const isConverted = isWindowsText(input);
-  const bytes = isConverted ? toBytes(decodedText(input)) : input;
+  const text = userText(input, file?.path ?? '-');
+  const bytes = toBytes(text);
+  const isConverted = !equalBytes(bytes, input);
   // A script may wait for ever, so the hint comes first.
-  hintAtServe(context, toText(bytes));
-  hintAtMissingPrograms(context, toText(bytes));
+  hintAtServe(context, text);
+  hintAtMissingPrograms(context, text);
   const { environment } = currentCommand();
   const outerValue = environment[inScriptVariable];
   // A variable also reaches the tools that run as processes of their own.

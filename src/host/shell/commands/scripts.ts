@@ -1,9 +1,9 @@
-import { toText } from '../../../base/bytes';
-import { decodedText, isWindowsText } from '../../../base/text/textEncoding';
+import { UnknownEncoding } from '../../../base/text/unknownEncoding';
+import { lenientText, userText } from '../../../base/text/userText';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { useAndClose } from '../../../base/useAndClose';
 import type { FileSystem } from '../../interfaces/files';
-import { cannotExecuteExitCode, notFoundExitCode } from '../../process/exitCodes';
+import { notFoundExitCode } from '../../process/exitCodes';
 import { runCall } from '../calls';
 import { isTerminal, readWholeFile } from '../channels';
 import { type Command, type Context, calledContext, readAll } from '../context';
@@ -27,21 +27,27 @@ export function findScript(state: ShellState, name: string): string | undefined 
     .find((path) => system.files.exists(hostPath(state, path)) && isScript(system.files, hostPath(state, path)));
 }
 
+/** bash ends with this code if a script is a binary file. */
+const cannotExecuteExitCode = 126;
+
 export function isScript(files: FileSystem, path: string): boolean {
   const start = new Uint8Array(256);
   const readStart = () => useAndClose(files.open(path, 'read'), (file) => start.subarray(0, file.read(start)));
-  return unlessFailed(() => isScriptText(decodedText(readStart()))) ?? false;
+  return unlessFailed(() => isScriptText(lenientText(readStart()))) ?? false;
 }
 
 const isScriptText = (text: string): boolean => !text.includes('\0') && (!text.startsWith('#!') || bashLine.test(text));
 
-/** Windows writes byte order marks, UTF-16 and CR LF. */
 async function readScript(context: Context, name: string): Promise<string> {
   const device = deviceOf(context, name);
   const bytes = device
     ? await readAll({ ...context, channels: new Map([[0, device]]) })
     : onFile(name, () => readWholeFile(context.state.system.files, hostPath(context.state, name)));
-  return isWindowsText(bytes) ? decodedText(bytes) : toText(bytes);
+  try {
+    return userText(bytes, name);
+  } catch (error) {
+    throw error instanceof UnknownEncoding ? new CommandError(error.message, cannotExecuteExitCode) : error;
+  }
 }
 
 /** The context of a new bash: it has only the exported variables and functions. */

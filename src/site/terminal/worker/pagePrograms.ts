@@ -1,6 +1,7 @@
 import { translatorFor } from '../../../base/text/language';
 import type { Message, Translator } from '../../../base/text/phrase';
-import { decodedText } from '../../../base/text/textEncoding';
+import { userText } from '../../../base/text/userText';
+import { unlessFailed } from '../../../base/unlessFailed';
 import type { HelpRow } from '../../../features/common/activity/activity';
 import { commandNames } from '../../../features/common/commandsOnPath/links';
 import { missingProgramHints } from '../../../features/waysIn/shell/missingPrograms';
@@ -79,7 +80,7 @@ function editableText(path: string): string | undefined {
   }
   const status = files.status(path);
   if (!status.isFile() || !isEditable({ kind: fileKindOf(path), size: status.size })) return undefined;
-  return decodedText(files.read(path));
+  return unlessFailed(() => userText(files.read(path), path));
 }
 
 /** What the user can do about a line that begins with an unknown command. Undefined for any other line. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { english } from '../../../../src/base/text/phrase';
-import { normalizedText } from '../../../../src/base/text/textEncoding';
+import { userText, withPlainSpaces } from '../../../../src/base/text/userText';
 import { areBrokerConfigsComplete, sharedProperties } from '../../../../src/features/otherClusters/copies/plan';
 import { parseSavedOutput } from '../../../../src/features/otherClusters/copies/readSaved';
 
@@ -77,7 +77,7 @@ test.each([60, 66, 72, 80, 100])('the same is read if wrapped after %i columns',
 });
 
 test('the same is read from UTF-16 with a byte order mark and CRLF', () => {
-  const text = normalizedText(Buffer.from(`\ufeff${session.join('\r\n')}`, 'utf16le'));
+  const text = withPlainSpaces(userText(Buffer.from(`\ufeff${session.join('\r\n')}`, 'utf16le'), 'saved.txt'));
   expect(facts(text)).toEqual(facts(...session));
 });
 

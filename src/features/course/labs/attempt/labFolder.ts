@@ -1,6 +1,5 @@
 import { toText } from '../../../../base/bytes';
 import { jsonValueOf } from '../../../../base/schemas';
-import { normalizedText } from '../../../../base/text/textEncoding';
 import { isWiped } from '../../../../host/files/damagedFiles';
 import { ClusterFileError, withFileErrors } from '../../../../host/files/fileErrors';
 import { requireTrusted } from '../../../../host/files/ownership';
@@ -29,6 +28,7 @@ import {
 import { inLanguage } from '../catalog/labCatalog';
 import { ownId, withId } from '../catalog/ownId';
 import type { Lab } from '../format/lab';
+import { lenientLabText } from '../format/lenientLabText';
 import { readLab } from '../format/readLab';
 import { codeInName, editionsOf, translationOf } from '../format/translation';
 import { markOperatorFolder } from '../operator/savedFiles';
@@ -58,7 +58,7 @@ export function textsOf(file: string): readonly { readonly name: string; readonl
     const language = codeInName(path);
     return {
       name: language === undefined ? markdownName : translationOf(markdownName, language),
-      text: normalizedText(fileSystem().read(path)),
+      text: lenientLabText(fileSystem().read(path)),
     };
   });
 }
@@ -149,7 +149,7 @@ export class LabFolder {
       isAttemptFile(name) ? [{ name: swapName(name), text }] : [],
     );
     const progress = parseProgress(jsonValueOf(toText(files[progressName] ?? Uint8Array.of())));
-    const { lab } = readLab(normalizedText(files[markdownName] ?? Uint8Array.of()));
+    const { lab } = readLab(lenientLabText(files[markdownName] ?? Uint8Array.of()));
     const cluster = files[swapName(presentName)];
     if (!progress || !cluster || !lab) return false;
     const ids = [lab.frontMatter.id, ownId(lab.frontMatter.id)];
@@ -180,7 +180,7 @@ export class LabFolder {
   }
 
   get text(): string {
-    return normalizedText(fileSystem().read(this.markdownPath));
+    return lenientLabText(fileSystem().read(this.markdownPath));
   }
 
   /** The files that the set-up has written. */

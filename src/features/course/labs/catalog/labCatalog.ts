@@ -1,11 +1,11 @@
 import { isStrayFile } from '../../../../base/strayFiles';
-import { normalizedText } from '../../../../base/text/textEncoding';
 import { unlessFailed } from '../../../../base/unlessFailed';
 import { fileSystem } from '../../../../host/host';
 import { basename, join } from '../../../../host/paths';
 import { absolutePath, pathToOpen } from '../../../../host/process/commandState';
 import { readFrontMatter, splitFrontMatter } from '../format/frontMatter';
 import type { FrontMatter, Lab } from '../format/lab';
+import { lenientLabText } from '../format/lenientLabText';
 import { maxFileBytes } from '../format/limits';
 import { readLab } from '../format/readLab';
 import { applyTranslation, codeInName, translationOf } from '../format/translation';
@@ -45,7 +45,7 @@ export function textIfUsable(path: string): string | undefined {
   return unlessFailed(() => {
     const stats = fileSystem().status(pathToOpen(path));
     if (!stats.isFile() || stats.size > maxFileBytes) return undefined;
-    return normalizedText(fileSystem().read(pathToOpen(path)));
+    return lenientLabText(fileSystem().read(pathToOpen(path)));
   });
 }
 

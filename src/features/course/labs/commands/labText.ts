@@ -1,34 +1,24 @@
 import { LimitReached } from '../../../../base/jvm/limit';
 import { rewrittenText } from '../../../../base/text/rewrittenText';
-import { encodingMessage, isUnicodeText, normalizedText } from '../../../../base/text/textEncoding';
-import { unlessFailed } from '../../../../base/unlessFailed';
+import { UnknownEncoding } from '../../../../base/text/unknownEncoding';
+import { charactersOf, userText, withPlainLines, withPlainSpaces } from '../../../../base/text/userText';
 import { readBytes } from '../../../../host/files/wholeText';
-import { fileSystem } from '../../../../host/host';
 import type { SystemError } from '../../../../host/interfaces/files';
-import { pathToOpen } from '../../../../host/process/commandState';
 import { CliRefusal } from '../../../common/command/context';
 import { maxFileBytes, tooLargeMessage } from '../format/limits';
 
-/** A lab's file is missing, not readable or too large. */
+/** A lab's file is missing, not readable, too large or no text. */
 export class UnreadableLab extends CliRefusal {}
 
 /** @throws UnreadableLab */
 export function readLabText(path: string): string {
   const bytes = readLabBytes(path);
   if (bytes.length > maxFileBytes) throw new UnreadableLab(tooLargeMessage(path));
-  return normalizedText(bytes);
-}
-
-/** Reading a file in another encoding replaces some letters, so a change would lose them. @throws UnreadableLab */
-export function requireUnicode(path: string): void {
-  if (!hasKnownEncoding(path)) throw new UnreadableLab(encodingMessage(path));
-}
-
-/** @throws UnreadableLab */
-export function hasKnownEncoding(path: string): boolean {
-  // A pipe cannot be read twice.
-  const isFile = unlessFailed(() => fileSystem().status(pathToOpen(path)).isFile());
-  return !isFile || isUnicodeText(readLabBytes(path));
+  try {
+    return withPlainSpaces(userText(bytes, path));
+  } catch (error) {
+    throw error instanceof UnknownEncoding ? new UnreadableLab(error.phrase) : error;
+  }
 }
 
 /**
@@ -36,13 +26,13 @@ export function hasKnownEncoding(path: string): boolean {
  * @throws CliRefusal if the file no longer has that text
  */
 export function updatedLabBytes(path: string, oldText: string, newText: string): Uint8Array {
-  const bytes = readLabBytes(path);
-  if (!isUnicodeText(bytes) || normalizedText(bytes) !== oldText)
+  const stored = charactersOf(readLabBytes(path), path);
+  if (withPlainSpaces(withPlainLines(stored)) !== oldText)
     throw new CliRefusal([
       '{0} has changed while its commands ran, so it was not updated. Run the command again',
       path,
     ]);
-  return rewrittenText(bytes, newText, normalizedText);
+  return rewrittenText(stored, newText, withPlainSpaces);
 }
 
 function readLabBytes(path: string): Uint8Array {

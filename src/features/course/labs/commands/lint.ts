@@ -2,7 +2,6 @@ import { printEnvelope } from '../../../../base/text/envelope';
 import type { Sentence } from '../../../../base/text/korean/sentences';
 import { loadPaint, type Paint } from '../../../../base/text/paint';
 import { english, type Message, verbatim } from '../../../../base/text/phrase';
-import { encodingMessage } from '../../../../base/text/textEncoding';
 import { dirname } from '../../../../host/paths';
 import { absolutePath } from '../../../../host/process/commandState';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
@@ -23,7 +22,7 @@ import { withBlocksOf } from '../running/update';
 import { verifyLab } from '../running/verifyLab';
 import { type ConsentOptions, namingLineIn, requireConsent } from './consent';
 import { diffAdvice, differenceLine } from './differenceLine';
-import { hasKnownEncoding, readLabText, UnreadableLab } from './labText';
+import { readLabText, UnreadableLab } from './labText';
 
 export interface LintOptions extends ConsentOptions, FormatOption {
   readonly strict?: boolean;
@@ -80,12 +79,12 @@ export async function lint(
   const verdicts: Report[] = [];
   for (const [done, file] of files.entries()) {
     context.reportProgress({ task: file, ...(files.length > 1 && { done, total: files.length }) });
-    const verdict = await verdictOn(context, file, options, drills, exams, exercises)
-      .then((each) => withEncodingWarning(file, each))
-      .catch((error: unknown): Verdict => {
+    const verdict = await verdictOn(context, file, options, drills, exams, exercises).catch(
+      (error: unknown): Verdict => {
         if (!(error instanceof UnreadableLab) || files.length === 1) throw error;
         return { errors: [asFinding({ line: 1, message: error.phrase })], warnings: [] };
-      });
+      },
+    );
     verdicts.push({ file, ...verdict });
   }
   const reports = verdicts.map((verdict): Report => {
@@ -116,11 +115,6 @@ export async function lint(
     reports.map(({ blindPasses }) => blindPasses).filter((each) => each !== undefined),
   );
   if (tooEasy) throw new CliRefusal(tooEasy);
-}
-
-function withEncodingWarning(file: string, verdict: Verdict): Verdict {
-  if (hasKnownEncoding(file)) return verdict;
-  return { ...verdict, warnings: [asFinding({ line: 1, message: encodingMessage(file) }), ...verdict.warnings] };
 }
 
 /** Fewer questions often show a pattern by chance. */

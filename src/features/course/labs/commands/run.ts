@@ -21,7 +21,7 @@ import { strayTextProblem } from '../running/strayText';
 import { updatedText, withBlocksOf } from '../running/update';
 import { type ConsentOptions, namingLineIn, requireConsent } from './consent';
 import { diffAdvice, differenceLine } from './differenceLine';
-import { readLabText, requireUnicode, updatedLabBytes } from './labText';
+import { readLabText, updatedLabBytes } from './labText';
 
 export interface RunOptions extends ConsentOptions, FormatOption {
   readonly update?: boolean;
@@ -34,7 +34,8 @@ export interface RunOptions extends ConsentOptions, FormatOption {
  * @throws CliRefusal if the output differs and --update is not given. Teaching text only gives a warning
  */
 export async function run(context: CliContext, file: string, options: RunOptions): Promise<void> {
-  if (options.update) for (const path of [file, ...translationsOf(file).filter(hasIdOfOriginal)]) requireUnicode(path);
+  // A translation that cannot be read must end the command before the original is rewritten.
+  if (options.update) for (const path of translationsOf(file).filter(hasIdOfOriginal)) readLabText(path);
   const { text, lab } = readRunnableFile(file);
   // A group has alternative console blocks, for example one for each profile.
   const groups = readConsoleGroups(text);

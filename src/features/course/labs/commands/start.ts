@@ -1,15 +1,13 @@
 import type { ProfileId } from '../../../../base/profiles/profile';
 import { translatorFor } from '../../../../base/text/language';
 import { type Phrase, verbatim } from '../../../../base/text/phrase';
-import { encodingMessage } from '../../../../base/text/textEncoding';
 import { absolutePath, unseededRandom } from '../../../../host/process/commandState';
 import { progressFileIn } from '../../../../storage/files/labProgress';
 import { setActiveLab } from '../../../../storage/locations/clusterPaths';
 import { activityIn } from '../../../common/activity/current';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { announceCluster } from '../../../common/command/hints/clusterSwitch';
-import { printHintLine } from '../../../common/command/hints/hint';
-import { localized, userLanguage } from '../../../common/command/language';
+import { userLanguage } from '../../../common/command/language';
 import type { FormatOption } from '../../../common/command/printing/output';
 import { keepDamagedFiles, repairLab, requireIntactLab } from '../attempt/damagedFiles';
 import { LabAttempt } from '../attempt/labAttempt';
@@ -22,7 +20,7 @@ import { readLab } from '../format/readLab';
 import { LabError, tryFirstSetup } from '../running/preparation';
 import { type ConsentOptions, namingLineIn, requireConsent } from './consent';
 import { printLabJson } from './labJson';
-import { hasKnownEncoding, readLabText, requireUnicode } from './labText';
+import { readLabText } from './labText';
 import { askOpenQuestion, status } from './learnerActions';
 import { chooseLab, type LanguageOption, list } from './list';
 import { printerFor } from './screenPrinter';
@@ -49,7 +47,6 @@ export async function start(context: CliContext, name: string, options: StartOpt
   const { home } = context;
   const found = findLabFile(context, name);
   const labFile = { ...found, lab: labToStart(context, home, found, !options.again) };
-  if (!hasKnownEncoding(found.path)) printHintLine(context.streams, localized(context, encodingMessage(found.path)));
   const { id, profiles, variants } = labFile.lab.frontMatter;
   if (!options.again) repairLab(context, labFile, options.lang ?? userLanguage(context));
   const lastAttempt = LabAttempt.find(context, home, id);
@@ -140,7 +137,6 @@ function findLabFile(context: CliContext, name: string): LabFile {
 
 function readLabFile(name: string): LabFile {
   const { lab, problems } = readLab(readLabText(name));
-  if (!lab) requireUnicode(name);
   if (lab && problems.length === 0) return { path: absolutePath(name), lab };
   const { line, message } = problems[0]!;
   throw new CliRefusal(['{0}:{1}: {2}. See all with: kafka-lab lab lint {0}', name, line, message]);

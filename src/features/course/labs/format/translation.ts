@@ -1,5 +1,4 @@
 import type { Message } from '../../../../base/text/phrase';
-import { normalizedText } from '../../../../base/text/textEncoding';
 import { unlessFailed } from '../../../../base/unlessFailed';
 import { readFileFromDisk } from '../../../../host/files/wholeText';
 import { fileSystem } from '../../../../host/host';
@@ -7,6 +6,7 @@ import { basename, dirname, join } from '../../../../host/paths';
 import { pathToOpen } from '../../../../host/process/commandState';
 import { readFrontMatter, splitFrontMatter } from './frontMatter';
 import { consoleGroupsOf, type Lab, type Part, type Problem, type Question, questionsOf, type Step } from './lab';
+import { lenientLabText } from './lenientLabText';
 
 /** The file name of a translation contains its language: `04-a-broker-stops.ko.md` beside `04-a-broker-stops.md`. */
 const translationName = /^(.*)\.([a-z]{2})\.md$/;
@@ -68,7 +68,7 @@ export function hasIdOfOriginal(translation: string): boolean {
 
 function idOf(path: string): string | undefined {
   return unlessFailed(
-    () => readFrontMatter(splitFrontMatter(normalizedText(readFileFromDisk(path))).yaml ?? '').front?.id,
+    () => readFrontMatter(splitFrontMatter(lenientLabText(readFileFromDisk(path))).yaml ?? '').front?.id,
   );
 }
 

@@ -1,7 +1,9 @@
 import { compareTexts } from '../../../../base/compareTexts';
 import { isStrayFile } from '../../../../base/strayFiles';
 import { type Message, type Phrase, phraseOf } from '../../../../base/text/phrase';
-import { normalizedText } from '../../../../base/text/textEncoding';
+import { UnknownEncoding } from '../../../../base/text/unknownEncoding';
+import { lenientText, userText, withPlainSpaces } from '../../../../base/text/userText';
+import { unlessFailed } from '../../../../base/unlessFailed';
 import { whyNotWritten } from '../../../../host/files/fileErrors';
 import { readBytes } from '../../../../host/files/wholeText';
 import { fileSystem } from '../../../../host/host';
@@ -58,7 +60,9 @@ export async function readClass(
     const progress: Phrase = ['{0}: {1} of {2}', file, done + 1, files.length];
     context.reportProgress({ task: progress });
     const isTooLarge = fileSystem().status(pathToOpen(file)).size > maxFileBytes;
-    const text = isTooLarge ? '' : normalizedText(readBytes(file));
+    const bytes = isTooLarge ? Uint8Array.of() : readBytes(file);
+    const decoded = unlessFailed(() => userText(bytes, file));
+    const text = withPlainSpaces(decoded ?? '');
     const parts = textsInBundle(text);
     const practised = practiceInHandIn(text);
     if (practised) practice.push(practised);
@@ -84,9 +88,12 @@ export async function readClass(
       else if (graded) replayed.push({ ...graded, name: graded.name.normalize() });
       else if (parts || looksLikeHandIn(file, kinds)) {
         hasUnreadable = true;
-        const problem: Message = isTooLarge
-          ? tooLargeMessage(file)
-          : ['{0} was handed in and cannot be read: it is damaged or incomplete. Ask for it again', file];
+        let problem: Message = [
+          '{0} was handed in and cannot be read: it is damaged or incomplete. Ask for it again',
+          file,
+        ];
+        if (isTooLarge) problem = tooLargeMessage(file);
+        else if (decoded === undefined) problem = new UnknownEncoding(file).phrase;
         context.err(localized(context, problem));
       } else if (paths.includes(file)) context.err(localized(context, ['{0} is not a hand-in', file]));
     }
@@ -102,7 +109,7 @@ export async function readClass(
 }
 
 function looksLikeHandIn(path: string, kinds: readonly string[]): boolean {
-  const head = normalizedText(firstBytes(pathToOpen(path), headBytes));
+  const head = withPlainSpaces(lenientText(firstBytes(pathToOpen(path), headBytes)));
   return /^\s*\{/.test(head) && kinds.some((kind) => head.includes(`"${kind}"`));
 }
 

@@ -4,7 +4,7 @@ import { createSecureContext, rootCertificates, type ConnectionOptions as TlsOpt
 import type { SASLOptions } from '@platformatic/kafka';
 import { javaHashMapOrder } from '../../../../base/jvm/hashOrder';
 import { parseProperties } from '../../../../base/jvm/properties';
-import { normalizedText } from '../../../../base/text/textEncoding';
+import { hasByteOrderMark, lenientText } from '../../../../base/text/userText';
 import { fileSystem } from '../../../../host/host';
 import { currentCommand, pathToOpen } from '../../../../host/process/commandState';
 import { fileBytes } from '../../../common/command/arguments/fileBytes';
@@ -46,8 +46,7 @@ export async function connectionOptions(file: string): Promise<ClientOptions> {
 
 /** Java reads a properties file as ISO-8859-1. It does not understand a byte order mark, but editors write one. */
 function propertiesText(bytes: Buffer): string {
-  const text = bytes.toString('latin1');
-  return /^(?:\u00ff\u00fe|\u00fe\u00ff)/.test(text) ? normalizedText(bytes) : text.replace(/^\u00ef\u00bb\u00bf/, '');
+  return (hasByteOrderMark(bytes) ? Buffer.from(lenientText(bytes)) : bytes).toString('latin1');
 }
 
 function valueOfSetting(name: string, value: string): string {
