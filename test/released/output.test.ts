@@ -1,3 +1,3 @@
-import { testReleasedOutput } from './testOutput';
+import { testOutput } from './testOutput';
 
-testReleasedOutput('core');
+testOutput('core');
