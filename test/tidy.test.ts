@@ -479,7 +479,7 @@ describe('the folders of src', () => {
       expect(old).toMatch(matchesOption);
     const mayMatch = [
       // These repeat how an old release has read a command.
-      'features/common/command/oldReleases/olderEffects.ts',
+      'features/common/command/replays/olderEffects.ts',
       'features/course/drills/playing/moves.ts',
       // These read only commands that kafka-lab has written itself.
       'features/course/tour/tour.ts',

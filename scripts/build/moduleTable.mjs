@@ -134,6 +134,10 @@ const globalProcess = {
 const libraryOptions = {
   // Saves 4 ms in each kafka-lab command. commander needs the module only for subcommands in other programs.
   commander: { plugins: [withoutModule(/^node:child_process$/)] },
+  // Its variant for browsers calls the platform's TextDecoder. The one for Node brings 170 kB for other encodings.
+  '@exodus/bytes/encoding-browser.js': {
+    alias: { '@exodus/bytes/encoding-browser.js': './node_modules/@exodus/bytes/encoding-browser.browser.js' },
+  },
   'cli-table3': {
     // Our tables do not use its colours.
     plugins: [withoutModule(/^@colors\/colors/)],

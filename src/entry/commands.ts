@@ -7,8 +7,8 @@ import { activityIn, currentActivity } from '../features/common/activity/current
 import { useOwnReader } from '../features/common/command/arguments/readCall';
 import { flushBeforeWait, pause, terminalColumns, wholeInput } from '../features/common/command/commandStreams';
 import type { CliContext } from '../features/common/command/context';
+import { reportOldFile } from '../features/common/command/hints/oldFileHint';
 import { terminalTranslator } from '../features/common/command/language';
-import { reportOldFile } from '../features/common/command/oldReleases/oldFileHint';
 import { ownRows, printOwnMessage } from '../features/common/command/printing/ownText';
 import { reportFailure, reportLostOutput } from '../features/common/command/reportFailure';
 import { bashScriptAround } from '../features/common/command/scripts/bashScript';

@@ -9,7 +9,7 @@ test.each([
   ['src/features/operations/undo.ts', 'test/property/undo.full.test.ts'],
   ['src/sim/model/logConfig.ts', 'test/conformance/replay.test.ts'],
   ['src/kafka/tools/get-offsets/options.ts', 'test/conformance/replay.test.ts'],
-  ['src/features/common/command/oldReleases/olderEffects.ts', 'test/kafka/parsing/optionalArguments.test.ts'],
+  ['src/features/common/command/replays/olderEffects.ts', 'test/kafka/parsing/optionalArguments.test.ts'],
   ['test/conformance/transcript.ts', 'test/kafka/parsing/recordedArguments.test.ts'],
   ['test/kafka/parsing/facts/wrongArguments.jsonl', 'test/kafka/parsing/wrongArguments.test.ts'],
   ['test/process/kill.full.test.ts', 'test/process/kill.full.test.ts'],

@@ -4,16 +4,11 @@ import type { LossEvent } from '../model/ledger';
 import type { RefusedWriteRecord } from '../model/records';
 import { commandOrReason } from './causeText';
 
-/**
- * The events that a loss needed, oldest first.
- * @param namesOtherCopies false leaves out the earlier losses of other copies
- */
+/** The events that a loss needed, oldest first. */
 export function neededEvents<Event extends Pick<LossEvent, 'record'> & { readonly alsoNeeded?: readonly Event[] }>(
   loss: Event,
-  namesOtherCopies = true,
 ): readonly Event[] {
-  const others = (loss.alsoNeeded ?? []).filter(({ record }) => namesOtherCopies || record > loss.record);
-  return [loss, ...others].sort((one, other) => one.record - other.record);
+  return [loss, ...(loss.alsoNeeded ?? [])].sort((one, other) => one.record - other.record);
 }
 
 /** The events that a loss needed, without their causes. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { thisRelease } from '../../../src/base/oldEffects';
-import { wordsWithEffectOf } from '../../../src/features/common/command/oldReleases/olderEffects';
+import { wordsWithEffectOf } from '../../../src/features/common/command/replays/olderEffects';
 import { flag, long } from '../../../src/kafka/parsing/joptOption';
 import { parseJopt } from '../../../src/kafka/parsing/joptSimple';
 

@@ -9,7 +9,7 @@ import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { clusterFileIn } from '../../../storage/locations/clusterPaths';
 import type { Stretch } from '../../../storage/sessions/stretches';
 import { type CliContext, CliRefusal } from '../../common/command/context';
-import { followRelease, wordsOfLink } from '../../common/command/oldReleases/olderEffects';
+import { followRelease, wordsOfLink } from '../../common/command/replays/olderEffects';
 import { createPlannedCluster } from '../../otherClusters/compose/applyProject';
 import { groupOverviews } from '../../views/status/groups';
 import type { ClusterLink } from './link';

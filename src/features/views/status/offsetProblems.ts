@@ -116,7 +116,7 @@ function problemOf(
   const epochEnd = loss && endOfEpoch(log, partition.leaderEpoch, loss.leaderEpoch)?.endOffset;
   const firstNew = epochEnd ?? log.endOffset;
   if (firstNew >= offset) return undefined;
-  const causes = loss && neededEvents(loss.event, /* namesOtherCopies */ false);
+  const causes = loss && neededEvents(loss.event);
   const sentences: Phrase[] = [
     isAhead
       ? [

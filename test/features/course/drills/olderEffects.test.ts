@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { thisRelease } from '../../../../src/base/oldEffects';
-import { wordsWithEffectOf } from '../../../../src/features/common/command/oldReleases/olderEffects';
+import { wordsWithEffectOf } from '../../../../src/features/common/command/replays/olderEffects';
 import { server, User } from '../share/user';
 
 test.each([

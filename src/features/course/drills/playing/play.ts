@@ -14,11 +14,7 @@ import type { ClusterSession } from '../../../../storage/sessions/clusterSession
 import { shareHeldFile, withHeldFile } from '../../../../storage/sessions/openSessions';
 import { readCall } from '../../../common/command/arguments/readCall';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
-import {
-  followRelease,
-  withoutEmptyServers,
-  wordsWithEffectOf,
-} from '../../../common/command/oldReleases/olderEffects';
+import { followRelease, withoutEmptyServers, wordsWithEffectOf } from '../../../common/command/replays/olderEffects';
 import { type Application, work } from '../incident/applications';
 import { kindOf, type Move } from './moves';
 import { type Diagnosis, parseRequest, type Request } from './requests';

@@ -1,7 +1,7 @@
 import { unnamedReleases } from '../../../../base/oldEffects';
 import { english, type Message, type Translator } from '../../../../base/text/phrase';
 import type { EventGroup } from '../../../../sim/model/event';
-import { differsInOldestRelease } from '../../../common/command/oldReleases/olderEffects';
+import { differsInOldestRelease } from '../../../common/command/replays/olderEffects';
 import type { DrillCatalog, DrillFile } from '../format/catalog';
 import { causeOfDrill } from '../format/drill';
 import { trueConditions } from '../format/passages';

@@ -1,7 +1,7 @@
 import { currentCommand } from '../../../../host/process/commandState';
 import type { Streams } from '../../../../host/terminal/streams';
-import { printHintLine } from '../hints/hint';
 import { terminalTranslator } from '../language';
+import { printHintLine } from './hint';
 
 /** Says on a terminal that a migration has removed something, and where the old file is. */
 export function reportOldFile(streams: Streams): void {
