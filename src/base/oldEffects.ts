@@ -159,6 +159,12 @@ export const oldEffects = {
   leaderMissesOwnIsrChanges: '1.12.0',
   /** Like `restartedBrokerStillLeads`, for a process that had started but not registered when the link was lost. */
   startingBrokerStillLeads: '1.12.0',
+  /** A new cluster has no limit for the rate at which a broker copies. */
+  copyingTakesNoTime: '1.13.0',
+  /** Followers have each write at once, also under a fast load with acks=0 or 1. */
+  followersKeepUpWithAnyLoad: '1.13.0',
+  /** Without max.in.flight.requests.per.connection, a producer has one batch of a partition in flight. */
+  producerDefaultsToOneRequest: '1.13.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

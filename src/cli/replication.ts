@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import type { TopicPattern } from '../features/common/command/arguments/topicPattern';
 import type { CliContext } from '../features/common/command/context';
 import type { FormatOption } from '../features/common/command/printing/output';
-import { chooseCatchUpTime, chooseLoad, setReplicationMode } from '../features/operations/replication';
+import { type CatchUpOptions, chooseCatchUp, chooseLoad, setReplicationMode } from '../features/operations/replication';
 import { showReplication } from '../features/views/replication/show';
 import { maxCatchUpTimeMs } from '../sim/model/catchUp';
 import { parseDuration } from '../sim/model/time';
@@ -37,10 +37,11 @@ export function addReplicationCommand(program: Command, context: CliContext): vo
   replication
     .command('catch-up')
     .purpose('changes', { on: 'duration' })
-    .argument('<duration>', 'such as 45s; 0s means at once, as in a new cluster', parseCatchUpTime)
-    .description('let a broker that starts need this long to return to the ISRs, as in a busy cluster')
+    .argument('[duration]', 'a broker that starts needs at least this long; 0s in a new cluster', parseCatchUpTime)
+    .description('set how long a broker needs to return to the ISRs, and how fast it copies')
+    .option('--rate <bytes>', 'what a broker copies in a second, or unlimited; 100MB in a new cluster', parseCopyRate)
     .addHelpText('after', example('kafka-lab replication catch-up 45s'))
-    .action((durationMs: number) => chooseCatchUpTime(context, durationMs));
+    .action((durationMs: number | undefined, options: CatchUpOptions) => chooseCatchUp(context, durationMs, options));
   replication
     .command('load')
     .purpose('changes', { on: 'topic' })
@@ -49,6 +50,17 @@ export function addReplicationCommand(program: Command, context: CliContext): vo
     .option('--off', 'end the load of these topics, or of all')
     .addHelpText('after', example('kafka-lab replication load orders'))
     .action((topics: readonly string[], options: { readonly off?: true }) => chooseLoad(context, topics, options));
+}
+
+const unitBytes: Readonly<Record<string, number>> = { '': 1, k: 1e3, m: 1e6, g: 1e9 };
+
+function parseCopyRate(text: string): NonNullable<CatchUpOptions['rate']> {
+  if (text === 'unlimited') return text;
+  const match = /^(\d+(?:\.\d+)?)(?:([kmg]?)b)?(?:\/s)?$/i.exec(text);
+  const rate = match ? Math.round(Number(match[1]) * unitBytes[match[2]?.toLowerCase() ?? '']!) : 0;
+  if (rate < 1e3 || rate > 1e12)
+    throw invalidValue(['Write the bytes of a second, from 1kB to 1000GB, such as 20MB. Or write unlimited.']);
+  return rate;
 }
 
 function parseCatchUpTime(text: string): number {

@@ -76,6 +76,7 @@ test.each([
     'kafka-lab broker stop 2',
     `kafka-producer-perf-test --topic t ${load} --producer-props bootstrap.servers=localhost:9092`,
     'kafka-lab broker start 2',
+    'kafka-lab clock advance 1s',
   );
   expect(await user.run(`kafka-lab assert 't-0 isr ${isr}'`)).toMatchObject({ exitCode: 0 });
 });

@@ -29,6 +29,8 @@ export interface RequestHeader<A extends ApiName = ApiName> {
   readonly wallMs?: number;
   /** For Produce: the cluster time (ms) since which the client has had the batch. The default is now. */
   readonly createdMs?: number | undefined;
+  /** For Produce: see `Network.beginFastLoad`. */
+  readonly isOfFastLoad?: boolean;
 }
 
 /**
@@ -83,6 +85,8 @@ export interface Network {
   skipToGroupTimer(): Waiting<boolean>;
   /** Until the returned function is called, this producer's transactions do not time out. */
   keepTransactionsAlive(transactionalId: string): () => void;
+  /** Until the returned function is called, this client writes so often that followers are always a little behind. */
+  beginFastLoad(): () => void;
   /** Runs requests that a client repeats by itself, such as heartbeats. `kafka-lab undo` does not count them. */
   asRoutine<T>(sendRequests: () => Waiting<T>): Waiting<T>;
 }

@@ -3,6 +3,7 @@ import { setCatchUpTime } from '../../sim/cluster/catchUp';
 import { type FetchStep, runFetchStep } from '../../sim/log/stepwiseFetches';
 import { isReplicationStepwise, setStepwiseReplication } from '../../sim/operations/faults';
 import { beginLoad, endLoad } from '../../sim/operations/load';
+import { setCopyRate } from '../../sim/timers/throttledFetches';
 import { type CliContext, CliRefusal, causeOf } from '../common/command/context';
 import { printWrapped } from '../common/command/printing/output';
 
@@ -11,9 +12,19 @@ export function setReplicationMode(context: CliContext, mode: 'stepwise' | 'sett
   context.open().change(causeOf(context), (turn) => setStepwiseReplication(turn, mode === 'stepwise'));
 }
 
+export interface CatchUpOptions {
+  /** Bytes/s. */
+  readonly rate?: number | 'unlimited';
+}
+
 /** `kafka-lab replication catch-up` */
-export function chooseCatchUpTime(context: CliContext, durationMs: number): void {
-  context.open().change(causeOf(context), (turn) => setCatchUpTime(turn, durationMs));
+export function chooseCatchUp(context: CliContext, durationMs: number | undefined, { rate }: CatchUpOptions): void {
+  if (durationMs === undefined && rate === undefined)
+    throw new CliRefusal(['Give a duration, a rate, or both: kafka-lab replication catch-up 45s --rate 20MB']);
+  context.open().change(causeOf(context), (turn) => {
+    if (rate !== undefined) setCopyRate(turn, rate === 'unlimited' ? undefined : rate);
+    if (durationMs !== undefined) setCatchUpTime(turn, durationMs);
+  });
 }
 
 /** `kafka-lab replication load` */

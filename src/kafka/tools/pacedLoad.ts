@@ -42,6 +42,28 @@ export function* choosePacing(context: ToolContext, properties: Properties, plan
   return isInScript ? 'script-time' : pacing;
 }
 
+/** From this rate on, a real leader gets the next record before its followers have fetched the last one. */
+const fastRecordsPerSecond = 1000;
+
+/**
+ * Runs a tool's writes. If they are fast, and something can happen between them, followers stay a little behind.
+ * @param throughput records/s; negative for no limit. Such a load takes time only on a live clock
+ */
+export function* asLoad<T>(
+  context: ToolContext,
+  throughput: number,
+  isPaced: boolean,
+  write: () => Waiting<T>,
+): Waiting<T> {
+  const isFast = isPaced
+    ? throughput < 0 || throughput >= fastRecordsPerSecond
+    : throughput < 0 && !context.isClockManual;
+  const endLoad = isFast ? context.environment.network.beginFastLoad() : undefined;
+  const result = yield* write();
+  endLoad?.();
+  return result;
+}
+
 /** Whether a signal can end the tool, so that it may plan more records than `loadLimits`. */
 export function canBeStopped(pacing: Pacing | undefined): boolean {
   return pacing === 'real-time' || pacing === 'script-time';

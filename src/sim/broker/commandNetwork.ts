@@ -1,3 +1,4 @@
+import { hasOldEffect } from '../../base/oldEffects';
 import { newestApiVersion } from '../../base/profiles/apiVersions';
 import type { ApiName, Request, Response } from '../../base/protocol/messages';
 import type {
@@ -14,11 +15,13 @@ import { withoutWait } from '../../base/waiting';
 import { spendWork, workUnitsPer } from '../../base/workBudget';
 import { awaitedTimer } from '../coordinators/awaitedTimer';
 import { handOverTo } from '../coordinators/consumerGroupRequests';
+import { fetchNewestWrites } from '../log/fastLoads';
 import { Addresses, type ClientLocation } from '../model/addresses';
 import type { CommandCause } from '../model/causes';
 import { roundTripMs } from '../model/linkedNodes';
 import { committingProducerId } from '../model/transactions';
 import type { ClusterView } from '../model/turn';
+import { unfetchedWrites } from '../model/unfetchedWrites';
 import { Brokers } from './brokers';
 import type { BrokerConnection } from './handler';
 import { type Answer, neverAnswered } from './handler';
@@ -101,6 +104,7 @@ export class CommandNetwork implements Network, ClientClock {
   /** The tool's consumer, as of its last request to the group. */
   private member: { readonly groupId: string; readonly memberId: string; readonly epoch: number } | undefined;
   private lastAwaitedEpoch: number | undefined;
+  private isFastLoad = false;
 
   constructor(
     private readonly host: ClusterHost,
@@ -160,6 +164,15 @@ export class CommandNetwork implements Network, ClientClock {
       this.host.runningMembers.trackMember(committingProducerId(transactionalId), isAlive);
     track(true);
     return () => track(false);
+  }
+
+  beginFastLoad(): () => void {
+    const { host, brokers } = this;
+    this.isFastLoad = !hasOldEffect(host.view, 'followersKeepUpWithAnyLoad');
+    return () => {
+      this.isFastLoad = false;
+      if (unfetchedWrites(host.view).length > 0) host.change(brokers.cause, (turn) => fetchNewestWrites(turn));
+    };
   }
 
   asRoutine<T>(sendRequests: () => Waiting<T>): Waiting<T> {
@@ -251,7 +264,16 @@ export class CommandNetwork implements Network, ClientClock {
     this.noteExchange?.(exchange as Exchange);
     const apiVersion = this.versions.get(apiKey) ?? newestApiVersion(this.host.view.profile.id, apiKey);
     this.versions.set(apiKey, apiVersion);
-    const header = { apiKey, apiVersion, clientId, correlationId, deadlineMs: this.nowMs + timeoutMs, createdMs };
+    const deadlineMs = this.nowMs + timeoutMs;
+    const header = {
+      apiKey,
+      apiVersion,
+      clientId,
+      correlationId,
+      deadlineMs,
+      createdMs,
+      isOfFastLoad: this.isFastLoad,
+    };
     // Over a slow link, the round trip moves the clock forward. ApiVersions is not delayed, because clients send it
     // mainly to find a live node. A long-running command must not move the clock, so only a paced write is delayed.
     const isPacedWrite = this.host.isPaced && apiKey === 'Produce';

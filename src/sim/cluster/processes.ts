@@ -1,4 +1,5 @@
 import type { ClusterNode, ProcessState } from '../model/cluster';
+import { endCopying } from '../model/copyRate';
 import { hasProcess, isSameIncarnation } from '../model/liveness';
 import { faultRecord, type NodeProcessRecord } from '../model/records';
 import type { ClusterView, Turn } from '../model/turn';
@@ -18,6 +19,7 @@ export function setProcess(
   if (!hasProcess({ process })) {
     endWaitsForController(turn, node);
     endCatchUp(turn, node.id);
+    endCopying(turn, node.id);
   }
   const lacksCleanMarker = process === 'stopped' && hasUnwritableDir(turn, node);
   const wasCutOff = isSameIncarnation(node) && node.sessionCutSinceMs !== undefined;

@@ -15,6 +15,7 @@ import type { ClusterView, Turn } from '../model/turn';
 import { extendLineage } from '../rules/lineage';
 import { refusalBeforeAppend } from '../rules/writes';
 import { storeAcknowledgement, type WritePosition, writeStatus } from './confirmation';
+import { stayOneBatchBehind } from './fastLoads';
 import { sameLog } from './logChanges';
 import { checkProducer } from './producerChecks';
 import { leaderLog } from './read';
@@ -42,6 +43,8 @@ export interface ProducedBatch {
   readonly notes?: AppendNotes;
   /** See `RequestHeader`. */
   readonly wallMs?: number | undefined;
+  /** See `Network.beginFastLoad`. */
+  readonly isOfFastLoad?: boolean | undefined;
 }
 
 export interface AppendResult {
@@ -76,9 +79,11 @@ export function appendBatch(
   if (producerCheck && isFailure(producerCheck)) return producerCheck;
   const duplicate = producerCheck;
   const isAcknowledgedNow = acks === 1 && !skipAcknowledge;
+  const outrunsFollowers = batch.isOfFastLoad && acks !== -1 && partition.isr.length > 1;
+  if (outrunsFollowers) stayOneBatchBehind(turn, partition);
   const stored = duplicate ?? append(turn, partition, acks, content, isAcknowledgedNow);
   // Followers also fetch after a duplicate, which can raise the high watermark.
-  replicate(turn, partition);
+  if (!outrunsFollowers) replicate(turn, partition);
   const { leaderEpoch, baseOffset, lastOffset } = stored;
   const { topicId, partition: partitionId, leader } = partition;
   const position = { topicId, partition: partitionId, leader, leaderEpoch, baseOffset, endOffset: lastOffset + 1 };

@@ -1,6 +1,7 @@
 import { hasOldEffect } from '../../base/oldEffects';
 import { isCatchingUp } from '../model/catchUp';
 import { noLeader, type Partition } from '../model/cluster';
+import { isCopying } from '../model/copyRate';
 import { allowedLagMs, minInsyncReplicas } from '../model/effectiveConfig';
 import { asKnownToLeader, knowsEpoch } from '../model/linkedNodes';
 import { isConsideredAlive, isSameIncarnation } from '../model/liveness';
@@ -18,7 +19,7 @@ import { mayJoinIsr } from '../rules/isr';
 import { followLogStart, truncateAndFetch, truncateOnly } from '../rules/truncation';
 import { minIsrForWrites } from '../rules/writes';
 import { type LogChangeReason, sameLog, writeLogs } from './logChanges';
-import { quotasOf, throttledFetchRate } from './replicationThrottle';
+import { fetchesInSteps, throttlesOf } from './replicationThrottle';
 import { firstSegmentBase } from './segments';
 import { slowFetch } from './slowLinks';
 
@@ -74,6 +75,11 @@ export function isFetchingFrom(view: ClusterView, partition: Partition, brokerId
   return followsLeader(view, partition, brokerId) && !isCatchingUp(view, partition, brokerId);
 }
 
+/** Whether records flow from the leader to this follower by themselves. */
+export function receivesRecords(view: ClusterView, partition: Partition, brokerId: number): boolean {
+  return hasActiveLeader(view, partition) && isFetchingFrom(view, partition, brokerId) && !isStepwise(view, partition);
+}
+
 function followsLeader(view: ClusterView, partition: Partition, brokerId: number): boolean {
   return (
     brokerId !== partition.leader &&
@@ -93,8 +99,8 @@ export function getsEmptyFetches(view: ClusterView, partition: Partition, broker
   if (partition.isr.includes(brokerId) || !followsLeader(view, partition, brokerId)) return false;
   if (isStepwise(view, partition) || hasOldEffect(view, 'logStartWaitsForRecords')) return false;
   if (isCatchingUp(view, partition, brokerId)) return true;
-  const quotas = quotasOf(view, partition, brokerId);
-  return quotas.length > 0 && quotas.every(({ side }) => side === 'leader');
+  const throttles = throttlesOf(view, partition, brokerId);
+  return throttles.every(({ side }) => side === 'leader') && fetchesInSteps(view, partition, brokerId);
 }
 
 /** Whether followers fetch step by step (`kafka-lab replication stepwise`). It is stored as a fault with no target. */
@@ -152,9 +158,9 @@ export function isCaughtUp(view: ClusterView, partition: Partition, brokerId: nu
 
 /**
  * Lets the followers of a partition fetch until they have the whole log, and raises the high watermark. Emits one
- * record with the changed logs. A follower fetches later if a throttle or a slow link delays it, if its first fetch
+ * record with the changed logs. A follower fetches later if a quota or a slow link delays it, if its first fetch
  * from a new leader is not due yet, or if replication is stepwise.
- * @param dueFollowerId a follower whose delay (a throttle, or the first fetch from a new leader) is over now
+ * @param dueFollowerId a follower whose delay (a quota, or the first fetch from a new leader) is over now
  */
 export function replicate(turn: Turn, partition: Partition, dueFollowerId?: number): void {
   if (!hasActiveLeader(turn, partition)) return;
@@ -180,7 +186,7 @@ export function replicateFrom(
   const logs = new Map(before);
   // Only the copying takes time. A follower truncates with its first fetch.
   for (const [id, log] of before)
-    if (isCatchingUp(turn, partition, id) && followsLeader(turn, partition, id))
+    if ((isCatchingUp(turn, partition, id) || isCopying(turn, partition, id)) && followsLeader(turn, partition, id))
       logs.set(id, truncateOnly(newLeaderLog, log));
   for (const id of partition.replicas) {
     const log = logs.get(id) ?? emptyLog(id);
@@ -190,8 +196,7 @@ export function replicateFrom(
   }
   const awaited = awaitedReplicas(turn, partition);
   const mustWait = (id: number) =>
-    id !== dueFollowerId &&
-    (awaitsFirstFetch(partition, logs.get(id)) || throttledFetchRate(turn, partition, id) !== undefined);
+    id !== dueFollowerId && (awaitsFirstFetch(partition, logs.get(id)) || fetchesInSteps(turn, partition, id));
   const followers = isStepwise(turn, partition)
     ? []
     : partition.replicas.filter((id) => isFetchingFrom(turn, partition, id) && !mustWait(id));

@@ -1,7 +1,8 @@
 import { hasOldEffect } from '../../base/oldEffects';
 import { type NumberSetting, settingIn } from '../../base/profiles/settingValues';
 import type { Partition } from '../model/cluster';
-import type { Quota } from '../model/quotaUsage';
+import { copyRateOf, isCopying } from '../model/copyRate';
+import type { Quota, ThrottleSide } from '../model/quotaUsage';
 import type { ClusterView } from '../model/turn';
 import { lowestRate } from '../rules/throttle';
 
@@ -13,12 +14,25 @@ import { lowestRate } from '../rules/throttle';
  */
 export function throttledFetchRate(view: ClusterView, partition: Partition, follower: number): number | undefined {
   if (partition.isr.includes(follower)) return undefined;
-  const quotas = quotasOf(view, partition, follower);
-  return quotas.length === 0 ? undefined : lowestRate(quotas);
+  const throttles = throttlesOf(view, partition, follower);
+  return throttles.length === 0 ? undefined : lowestRate(throttles);
 }
 
-/** The quotas that count the bytes which this follower fetches. */
+/** Whether a follower gets its records only from the timer of `fetchThrottled`. */
+export function fetchesInSteps(view: ClusterView, partition: Partition, follower: number): boolean {
+  return isCopying(view, partition, follower) || throttledFetchRate(view, partition, follower) !== undefined;
+}
+
+/** The quotas that count the bytes which this follower fetches. The machine's rate never limits a member of the ISR. */
 export function quotasOf(view: ClusterView, partition: Partition, follower: number): readonly Quota[] {
+  const throttles = throttlesOf(view, partition, follower);
+  const rate = partition.isr.includes(follower) ? undefined : copyRateOf(view);
+  if (rate === undefined) return throttles;
+  const sharesRate = lowestRate(throttles) < rate || isCopying(view, partition, follower);
+  return sharesRate ? [...throttles, { side: 'machine', broker: follower, rate }] : throttles;
+}
+
+export function throttlesOf(view: ClusterView, partition: Partition, follower: number): readonly Quota[] {
   const quotas: Quota[] = [];
   for (const side of ['follower', 'leader'] as const) {
     const broker = side === 'follower' ? follower : partition.leader;
@@ -29,9 +43,9 @@ export function quotasOf(view: ClusterView, partition: Partition, follower: numb
 }
 
 /** The parsed lists of a topic's settings. A list can name thousands of replicas, and each of them looks into it. */
-const parsedLists = new WeakMap<ReadonlyMap<string, string>, Record<Quota['side'], ReadonlySet<string>>>();
+const parsedLists = new WeakMap<ReadonlyMap<string, string>, Record<ThrottleSide, ReadonlySet<string>>>();
 
-function throttledReplicas(configs: ReadonlyMap<string, string>, side: Quota['side']): ReadonlySet<string> {
+function throttledReplicas(configs: ReadonlyMap<string, string>, side: ThrottleSide): ReadonlySet<string> {
   if (!parsedLists.has(configs)) {
     parsedLists.set(configs, {
       leader: new Set(settingIn(configs, 'leader.replication.throttled.replicas')),
@@ -46,7 +60,7 @@ export function throttleRate(
   view: ClusterView,
   { topic, partition }: Partition,
   broker: number,
-  side: 'leader' | 'follower',
+  side: ThrottleSide,
 ): number | undefined {
   const rate = configuredRate(view, broker, side);
   if (rate === undefined) return undefined;
@@ -55,7 +69,7 @@ export function throttleRate(
 }
 
 /** A broker's setting for the rate, whether or not a topic lists throttled replicas. */
-export function configuredRate(view: ClusterView, broker: number, side: 'leader' | 'follower'): number | undefined {
+export function configuredRate(view: ClusterView, broker: number, side: ThrottleSide): number | undefined {
   return dynamicRate(view, broker, `${side}.replication.throttled.rate`);
 }
 

@@ -1,6 +1,8 @@
 import { groupBy } from '../../base/protocol/perTopic';
 import type { Partition } from '../model/cluster';
+import { copyingSinceMs, endCopying } from '../model/copyRate';
 import {
+  isAtFullSpeed,
   nextFetchOf,
   type QuotaUsage,
   quotaUsageOf,
@@ -11,9 +13,10 @@ import {
 import type { ClusterView, Turn } from '../model/turn';
 import { maxWindowMs, minWindowMs, pauseBetweenFetchesMs, progressWithin, sharedRates } from '../rules/throttle';
 import { isUsedUp } from './emptyAnswers';
+import { beginLargeCopies } from './largeCopies';
 import { differsFromLeader, missingBytes } from './partialCopy';
-import { hasActiveLeader, isFetchingFrom, isStepwise, replicate } from './replication';
-import { quotasOf } from './replicationThrottle';
+import { receivesRecords, replicate } from './replication';
+import { quotasOf, throttlesOf } from './replicationThrottle';
 import { type FetchResult, fetchTransfer } from './transferFetch';
 import { type ThrottledReplica, transferName, writesSince } from './transfers';
 
@@ -25,7 +28,10 @@ function outOfSyncPartitions(view: ClusterView, follower: number): readonly Part
 }
 
 function waitsForQuota(view: ClusterView, partition: Partition, follower: number): boolean {
-  return quotasOf(view, partition, follower).length > 0 && differsFromLeader(view, partition, follower);
+  const quotas = quotasOf(view, partition, follower);
+  if (quotas.length === 0 || !differsFromLeader(view, partition, follower)) return false;
+  // `beginLargeCopies` finds an interrupted copy again.
+  return quotas.some(({ side }) => side !== 'machine') || receivesRecords(view, partition, follower);
 }
 
 /** Whether a broker has a replica outside the ISR that must copy under a throttle. */
@@ -41,6 +47,8 @@ export function hasThrottledCopy(view: ClusterView, follower: number): boolean {
 export function fetchThrottled(turn: Turn, follower: number, { hasJustFetched = false } = {}): readonly Partition[] {
   const usage = withEarnedCredit(turn);
   const partitions = outOfSyncPartitions(turn, follower);
+  // A throttle may have been removed or raised.
+  if (!hasJustFetched) beginLargeCopies(turn, partitions);
   const throttled = partitions.filter((partition) => waitsForQuota(turn, partition, follower));
   const results = fetchTransfers(turn, usage, follower, throttled, hasJustFetched);
   const finished = new Set(results.flatMap((each) => each.finished));
@@ -51,6 +59,7 @@ export function fetchThrottled(turn: Turn, follower: number, { hasJustFetched = 
   if (!hasJustFetched)
     for (const partition of partitions) if (!waiting.has(partition)) replicate(turn, partition, follower);
   const running = results.flatMap((each) => each.running ?? []);
+  if (!running.some(({ quotas }) => isAtFullSpeed(quotas))) endCopying(turn, follower);
   planNextFetches(turn, afterFetchOf(turn, usage, follower, running));
   return partitions.filter((partition) => grown.has(partition) || !waiting.has(partition));
 }
@@ -66,12 +75,23 @@ function fetchTransfers(
   const groups = groupBy(fetchingReplicas(turn, partitions, follower), transferName);
   const isFirstFetch = nextFetchOf(usage, follower).kind === 'first';
   // A file of layout 14 or earlier has only the time at which the copy began.
-  const uncountedMs = isFirstFetch ? (turn.nowMs - turn.node(follower)!.throttledSinceMs!) / groups.size : 0;
+  const throttledSinceMs = turn.node(follower)!.throttledSinceMs!;
+  const fullSpeedSinceMs = copyingSinceMs(turn, follower) ?? throttledSinceMs;
+  const totalBytes = bytesOf([...groups.values()].flat());
+  const uncountedMsOf = (replicas: readonly ThrottledReplica[]): number =>
+    isAtFullSpeed(replicas[0]!.quotas)
+      ? ((turn.nowMs - fullSpeedSinceMs) * bytesOf(replicas)) / Math.max(1, totalBytes)
+      : (turn.nowMs - throttledSinceMs) / groups.size;
   return [...groups].flatMap(([name, replicas]) => {
     if (getsNothing(turn, replicas)) return [];
     const earlier = isFirstFetch ? undefined : usage.transfers.find((each) => each.name === name);
+    const uncountedMs = isFirstFetch ? uncountedMsOf(replicas) : 0;
     return fetchTransfer(turn, replicas, { earlier, uncountedMs, hasJustFetched });
   });
+}
+
+function bytesOf(replicas: readonly ThrottledReplica[]): number {
+  return replicas.reduce((sum, each) => sum + each.missingBytes, 0);
 }
 
 /** Replaces the transfers of a broker that has just fetched, and drops those of brokers without a throttle. */
@@ -97,7 +117,7 @@ function getsNothing(view: ClusterView, replicas: readonly ThrottledReplica[]): 
 export function lagsWithoutThrottle(view: ClusterView, follower: number): boolean {
   let lags = false;
   for (const page of view.hasNoLogs() ? [] : view.partitionsOnBroker(follower, 'out-of-sync')) {
-    if (page.some((partition) => quotasOf(view, partition, follower).length > 0)) return false;
+    if (page.some((partition) => throttlesOf(view, partition, follower).length > 0)) return false;
     lags ||= page.length > 0;
   }
   return lags;
@@ -109,7 +129,7 @@ function fetchingReplicas(
   follower: number,
 ): readonly ThrottledReplica[] {
   return partitions
-    .filter((each) => hasActiveLeader(view, each) && isFetchingFrom(view, each, follower) && !isStepwise(view, each))
+    .filter((each) => receivesRecords(view, each, follower))
     .map((partition) => ({
       partition,
       follower,

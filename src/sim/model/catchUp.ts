@@ -2,6 +2,7 @@
 // replicas outside the ISR get no records and stay outside. Its leaders and its replicas in the ISR work as usual.
 
 import type { Partition } from './cluster';
+import { copyEndMs } from './copyRate';
 import type { ClusterView } from './turn';
 
 /** The longest time to catch up, ms. */
@@ -29,8 +30,28 @@ export function hasReplicaOutsideIsr(view: ClusterView, brokerId: number): boole
   return false;
 }
 
-/** Like `catchUpEndMs`, but undefined if elections or moves have left the broker nothing to copy. */
+/**
+ * The earliest cluster time (ms) at which a broker is in sync, after its time to catch up or after a large copy.
+ * Undefined if it has neither, or if elections or moves have left it nothing to copy.
+ */
 export function catchingUpUntilMs(view: ClusterView, brokerId: number): number | undefined {
-  const endMs = catchUpEndMs(view, brokerId);
+  const endMs = catchUpEndMs(view, brokerId) ?? copyEndMs(view, brokerId);
   return endMs !== undefined && hasReplicaOutsideIsr(view, brokerId) ? endMs : undefined;
+}
+
+/** A copy that chases a producer needs several waits, and may never end. */
+const maxCopyWaits = 100;
+
+/** The waits (ms) after which a broker has caught up. They end early if producers write faster than it copies. */
+export function* catchUpWaits(read: <T>(action: (view: ClusterView) => T) => T, brokerId: number): Iterable<number> {
+  const timeUntil = (endOf: typeof copyEndMs) => read((view) => (endOf(view, brokerId) ?? view.nowMs) - view.nowMs);
+  const catchUpMs = timeUntil(catchUpEndMs);
+  if (catchUpMs > 0) yield catchUpMs;
+  let lastMs = Number.POSITIVE_INFINITY;
+  for (let count = 0; count < maxCopyWaits; count++) {
+    const leftMs = timeUntil(copyEndMs);
+    if (leftMs <= 0 || leftMs > Math.max(lastMs, 1000)) return;
+    yield leftMs;
+    lastMs = leftMs;
+  }
 }

@@ -29,8 +29,8 @@ export type DueCause = { readonly kind: 'due' } & (
   /** A broker gets a session with ZooKeeper or the KRaft controller. `wasRunning`: its process was not restarted. */
   | ({ readonly rule: 'came-up'; readonly wasRunning?: true } & WithNode)
   /**
-   * A follower has fetched the records that it lacked. `throttled`: only as many as a replication throttle allows.
-   * `isThrottleIdle`: so far the follower has waited only for its time to catch up.
+   * A follower has fetched the records that it lacked. `throttled`: only as many as its quotas allow.
+   * `isThrottleIdle`: no throttle has held it back, only its time to catch up or the cluster's rate of copies.
    */
   | ({ readonly rule: 'caught-up'; readonly throttled: boolean; readonly isThrottleIdle?: true } & WithNode)
   | ({ readonly rule: 'disk-full'; readonly dir: string } & WithNode)
@@ -50,6 +50,8 @@ export type DueCause = { readonly kind: 'due' } & (
   | ({ readonly rule: 'fetched'; readonly partition: string; readonly fromOffset: number } & WithNode)
   /** A follower's fetch has arrived over a link with a network delay. */
   | ({ readonly rule: 'fetched-slowly' } & WithNode)
+  /** A fast load has paused, so the followers of this leader get its newest batch. */
+  | ({ readonly rule: 'load-paused' } & WithNode)
   /** The KRaft leader was silent for too long, so the quorum elects another one. */
   | ({ readonly rule: 'controller-lost' } & WithConfig)
   /** A majority of a new quorum's voters runs for the first time. */

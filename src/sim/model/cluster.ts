@@ -44,7 +44,7 @@ export interface ClusterNode {
    * caught up with every leader that it can reach.
    */
   readonly catchUpSinceMs: number | null;
-  /** Cluster time (ms) since which a replication throttle has slowed this broker's catch-up; null if none does. */
+  /** Cluster time (ms) since which a throttle or the rate of copies has slowed this broker; null if none does. */
   readonly throttledSinceMs: number | null;
   /**
    * Cluster time (ms) since which cut links have separated this broker from the controller or ZooKeeper that keeps its

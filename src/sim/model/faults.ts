@@ -18,6 +18,8 @@ interface FaultFields {
   readonly 'catch-up-time': { readonly durationMs: number };
   /** This broker has started, and its time to catch up is not over. See `busyKinds`. */
   readonly 'catching-up': { readonly broker: number };
+  /** This broker lacks so much that it copies at the cluster's rate. See `busyKinds`. */
+  readonly copying: { readonly broker: number };
   /** A producer writes to this topic while the clock moves. See `busyKinds`. */
   readonly load: { readonly topic: string };
   /** This log directory of a broker gives errors. */
@@ -59,7 +61,7 @@ export type LinkGroup = 'controllers' | 'zookeeper' | 'clients';
 export type FaultKind = keyof FaultFields;
 
 /** These are stored like faults, but a healthy, busy cluster has them too. So `view.faults()` leaves them out. */
-export const busyKinds: readonly FaultKind[] = ['catch-up-time', 'catching-up', 'load'];
+export const busyKinds: readonly FaultKind[] = ['catch-up-time', 'catching-up', 'copying', 'load'];
 
 export type FaultOf<Kind extends FaultKind> = { readonly kind: Kind } & FaultFields[Kind];
 
@@ -120,6 +122,7 @@ const targetFormats: {
     read: (target) => ({ durationMs: Number(target) }),
   },
   'catching-up': brokerTargetFormat,
+  copying: brokerTargetFormat,
   load: { write: ({ topic }) => topic, read: (topic) => ({ topic }) },
   'zookeeper-down': {
     write: ({ process }) => process,

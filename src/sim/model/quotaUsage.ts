@@ -4,12 +4,20 @@ import type { ClusterView, Turn } from './turn';
 
 const quotaUsageMeta = 'quotaUsage';
 
-/** A broker has one quota for what it sends as a leader, and one for what it receives as a follower. */
+/** A broker has one throttle for what it sends as a leader, and one for what it receives as a follower. */
+export type ThrottleSide = 'leader' | 'follower';
+
 export interface Quota {
-  readonly side: 'leader' | 'follower';
+  /** `machine` is no throttle, but the rate at which the follower's disk and network can copy (`copyRateOf`). */
+  readonly side: ThrottleSide | 'machine';
   readonly broker: number;
   /** Bytes/s. */
   readonly rate: number;
+}
+
+/** Whether no throttle is below the machine's rate. Unlike a throttle, that rate allows no byte in advance. */
+export function isAtFullSpeed(quotas: readonly Quota[]): boolean {
+  return quotas.some(({ side, rate }) => side === 'machine' && quotas.every((other) => other.rate >= rate));
 }
 
 /** The partitions that one follower copies from one leader, under the same quotas. */
@@ -79,7 +87,7 @@ export function nextFetchOf(usage: QuotaUsage | undefined, brokerId: number): Ne
   return usage?.nextFetches.get(brokerId) ?? { kind: 'first' };
 }
 
-/** The brokers that have a throttled replica to copy. */
+/** The brokers that have a replica to copy under a quota. */
 export function throttledBrokerIds(view: ClusterView): readonly number[] {
   return view
     .nodes()

@@ -23,6 +23,7 @@ import type { Cause, CommandCause } from '../model/causes';
 import type { ClusterNode } from '../model/cluster';
 import { composeMigrationMessage } from '../model/composeFile';
 import { projectOf } from '../model/containers';
+import { copyEndMs } from '../model/copyRate';
 import { isBroker, isController } from '../model/liveness';
 import { zooKeeperPort } from '../model/ports';
 import type { MigrationPhase } from '../model/records';
@@ -177,7 +178,8 @@ function* restartBrokers(
       .map(({ id }) => id),
   );
   // A broker that has just started may not be in sync yet.
-  if (session.read((view) => view.catchUpTimeMs() > 0)) for (const id of brokers) yield* waitForCatchUp(session, id);
+  const mayLag = (view: ClusterView) => view.catchUpTimeMs() > 0 || brokers.some((id) => copyEndMs(view, id));
+  if (session.read(mayLag)) for (const id of brokers) yield* waitForCatchUp(session, id);
   for (const [done, id] of brokers.entries()) {
     migration.onRestart(done, brokers.length);
     yield* restart(session, migration.cause, id, configure, () => waitForCatchUp(session, id));

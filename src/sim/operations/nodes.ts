@@ -8,7 +8,7 @@ import { catalogOf } from '../cluster/nodeConfigs';
 import { type Refusal, shutdownWaitMs, startNode, stopNode } from '../cluster/nodes';
 import { stoppingSinceMs } from '../cluster/processes';
 import { storeFailedStart } from '../cluster/zookeeper/dataLoss';
-import { catchUpEndMs } from '../model/catchUp';
+import { catchUpWaits } from '../model/catchUp';
 import type { CommandCause } from '../model/causes';
 import type { ClusterNode } from '../model/cluster';
 import { projectOf } from '../model/containers';
@@ -123,7 +123,7 @@ export function* waitForShutdown(
 /**
  * Moves the clock forward until the brokers among these nodes have joined and caught up, at most by `joinLimitMs`. For
  * a node that is only a controller, it waits until the quorum has a leader that a majority follows (`hasQuorum`).
- * It does not wait for the time of `kafka-lab replication catch-up`.
+ * It does not wait for a large copy, or for the time of `kafka-lab replication catch-up`.
  */
 export function* waitForJoin(session: OperatedCluster, ids: readonly number[]): Waiting<void> {
   yield* session.waits.until((view) => {
@@ -137,11 +137,10 @@ export function* waitForJoin(session: OperatedCluster, ids: readonly number[]): 
   }, joinLimitMs);
 }
 
-/** Like `waitForJoin`, but it also waits for the broker's time to catch up, as a rolling restart must. */
+/** Like `waitForJoin`, but it also waits until the broker has caught up, as a rolling restart must. */
 export function* waitForCatchUp(session: OperatedCluster, id: number): Waiting<void> {
   yield* waitForJoin(session, [id]);
-  const leftMs = session.read((view) => (catchUpEndMs(view, id) ?? view.nowMs) - view.nowMs);
-  if (leftMs > 0) yield* session.waits.sleep(leftMs);
+  for (const ms of catchUpWaits((action) => session.read(action), id)) yield* session.waits.sleep(ms);
 }
 
 /** Shuts nodes down cleanly. Returns a function that moves the clock forward until their processes have ended. */

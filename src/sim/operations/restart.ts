@@ -1,6 +1,6 @@
 import { partitionText } from '../../base/protocol/topicPartition';
 import type { Message, Phrase } from '../../base/text/phrase';
-import { catchUpEndMs } from '../model/catchUp';
+import { catchUpWaits } from '../model/catchUp';
 import type { ClusterNode, Partition } from '../model/cluster';
 import { hasProcess, isBroker, isConsideredAlive, isHeartbeating } from '../model/liveness';
 import type { ClusterView } from '../model/turn';
@@ -59,8 +59,7 @@ export async function restartInTurn(typedIds: readonly number[], steps: RestartS
 
 /** @returns undefined if the broker has joined, and is in the ISR of each of its partitions */
 async function waitForReturn(id: number, steps: RestartSteps): Promise<Message | undefined> {
-  const catchUpMs = steps.read((view) => (catchUpEndMs(view, id) ?? view.nowMs) - view.nowMs);
-  if (catchUpMs > 0) await steps.wait(catchUpMs);
+  for (const ms of catchUpWaits((action) => steps.read(action), id)) await steps.wait(ms);
   const broker = steps.read((view) => view.node(id)!);
   const partition = steps.read((view) => firstOutOfSync(view, id));
   if (!partition && isConsideredAlive(broker) && isHeartbeating(broker)) return undefined;

@@ -1,6 +1,6 @@
 /** How followers outside the ISR share the rates of replication throttles (kafka.server.ReplicationQuotaManager). */
 
-import type { Quota, Transfer } from '../model/quotaUsage';
+import { isAtFullSpeed, type Quota, type Transfer } from '../model/quotaUsage';
 
 /**
  * Kafka measures a rate as an average over a time window (SimpleRate), which grows from `minWindowMs` to `maxWindowMs`.
@@ -41,6 +41,7 @@ export function pauseMs(bytes: number, rate: number): number {
 export function allowedBytes(transfer: Transfer, isStart: boolean): number {
   const { quotas, missingBytes, fetchBytes, creditBytes } = transfer;
   if (bytesToWaitFor(transfer) < 1) return missingBytes;
+  if (isAtFullSpeed(quotas)) return creditBytes;
   if (isStart) return creditBytes + Math.max(fetchBytes, allowedBurstBytes(lowestRate(quotas)));
   if (!transfer.paysForLastFetch) return creditBytes + Math.min(fetchBytes, bytesToWaitFor(transfer));
   const isLastFetch = creditBytes + fetchBytes >= missingBytes;
@@ -49,6 +50,7 @@ export function allowedBytes(transfer: Transfer, isStart: boolean): number {
 
 /** The bytes that the quotas must still allow before the last fetch. */
 function bytesToWaitFor({ quotas, missingBytes, fetchBytes, creditBytes, paysForLastFetch }: Transfer): number {
+  if (isAtFullSpeed(quotas)) return missingBytes - creditBytes;
   if (paysForLastFetch)
     return missingBytes - creditBytes - Math.max(0, fetchBytes - (lowestRate(quotas) * maxWindowMs) / 1000);
   const earlierFetches = missingBytes > 0 && fetchBytes > 0 ? Math.floor((missingBytes - 1) / fetchBytes) : 0;
@@ -101,7 +103,8 @@ export function sharedRates(transfers: readonly Transfer[], inSync?: InSyncTraff
 }
 
 /** A quota forgets a fetch after its window. So a rate that is not used up allows one fetch in each window. */
-function usableRate({ rate }: Quota, transfer: Transfer, inSyncRate: number): number {
+function usableRate({ side, rate }: Quota, transfer: Transfer, inSyncRate: number): number {
+  if (side === 'machine') return rate;
   if (inSyncRate > rate) return 0;
   return Math.max(rate - inSyncRate, (pausingBytes(transfer) / maxWindowMs) * 1000);
 }

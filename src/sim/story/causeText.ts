@@ -65,6 +65,7 @@ const reasons: Reasons = {
     partition,
     fromOffset,
   ],
+  'load-paused': ({ node }) => ['the followers of {0} fetched its newest records', nodeName(node)],
   'fetched-slowly': ({ node }) => ['{0} fetched over a slow link', nodeName(node)],
   'controller-lost': ({ config }) => ['the leader did not answer for {0}', config.name],
   'first-election': () => ['a majority of the voters started'],

@@ -102,6 +102,10 @@ const faultEventBuilders: {
     sinceMs === null
       ? undefined
       : nodeEvent('node', facts, broker, ['is catching up: it answers, but is not in sync yet'], 'catching up'),
+  copying: ({ broker }, { sinceMs }, facts) =>
+    sinceMs === null
+      ? undefined
+      : nodeEvent('node', facts, broker, ['begins to copy the records that it lacks'], 'copying'),
   load: ({ topic }, { sinceMs }) => {
     const what = sinceMs === null ? 'its steady load ends' : 'gets a steady load with acks=all';
     return { ...basicEvent('config', topic, [what], what), topic };

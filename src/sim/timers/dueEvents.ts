@@ -8,12 +8,14 @@ import { deleteEphemerals } from '../cluster/zookeeper/znodeChanges';
 import { groupEvents } from '../coordinators/groupDeadlines';
 import { transactionEvents } from '../coordinators/transactionEvents';
 import { copyReplicas, nextCopyMs } from '../log/dirMoves';
+import { fetchNewestWrites } from '../log/fastLoads';
 import { catchUpEndMs } from '../model/catchUp';
 import { controllerProfile } from '../model/controllerProfile';
 import { controllerSetting, decidingController } from '../model/effectiveConfig';
 import { canCatchUp, isBroker } from '../model/liveness';
 import { type QuotaUsage, quotaUsageOf } from '../model/quotaUsage';
 import type { ClusterView, DueEvent } from '../model/turn';
+import { unfetchedWrites } from '../model/unfetchedWrites';
 import { isZooKeeperEmptied } from '../model/zooKeeperState';
 import { runScheduledAction } from '../operations/schedule';
 import { causeBroker, causeConfig } from './eventCauses';
@@ -46,6 +48,7 @@ export function dueEvents(view: ClusterView, untilMs = Number.POSITIVE_INFINITY)
     ...allGroupEvents(view),
     ...faultEvents(view),
     ...firstFetches(view), // The first fetches of followers from a new leader.
+    ...pausesOfLoads(view),
     ...dirMoves(view),
     ...logTaskEvents(view, untilMs),
     ...(view.loads().length > 0 ? [loadEvent(view)] : []), // The condition keeps most commands from loading the code.
@@ -169,6 +172,16 @@ function* nodeEvents(view: ClusterView): Iterable<DueEvent> {
     quotaUsage ??= quotaUsageOf(view);
     yield* throttledFetch(view, node, quotaUsage);
   }
+}
+
+/** Each write of a fast load postpones this timer. So it is periodic, and `settle` does not wait for the load's end. */
+function pausesOfLoads(view: ClusterView): readonly DueEvent[] {
+  return unfetchedWrites(view).map(({ leader, untilMs }) => ({
+    atMs: Math.max(untilMs, view.nowMs),
+    cause: { kind: 'due', rule: 'load-paused', ...causeBroker(leader) },
+    periodic: true,
+    run: (turn) => fetchNewestWrites(turn, leader),
+  }));
 }
 
 /** Brokers continue to copy replicas between their directories. Kafka calls an unfinished copy a future replica. */

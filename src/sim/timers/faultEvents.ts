@@ -2,7 +2,7 @@ import { hasLogs } from '../cluster/fullDisks';
 import { dropSlowFollower, nextLagShrink } from '../cluster/isr';
 import { failDir } from '../cluster/replicaDirs';
 import { hasActiveLeader, isFetchingFrom, isStepwise, replicate } from '../log/replication';
-import { throttledFetchRate } from '../log/replicationThrottle';
+import { fetchesInSteps } from '../log/replicationThrottle';
 import { slowFetch } from '../log/slowLinks';
 import { nextFetchStep, runFetchStep } from '../log/stepwiseFetches';
 import type { ClusterNode } from '../model/cluster';
@@ -47,6 +47,7 @@ const eventsByFault: FaultReaders<[ClusterView], Iterable<DueEvent>> = {
   // `nodeEvents` has the timer of a broker that is catching up.
   'catch-up-time': 'nothing',
   'catching-up': 'nothing',
+  copying: 'nothing',
   // One timer writes all loads.
   load: 'nothing',
   // A broker may lag if it gets no metadata updates, or if the cut separates it from another broker.
@@ -74,7 +75,7 @@ function slowFetchEvent(view: ClusterView, id: number): readonly DueEvent[] {
     const next = leader && slowFetch(view, partition, leader, logs.get(id) ?? emptyLog(id));
     if (!next || !hasActiveLeader(view, partition)) return [];
     // Stepwise and throttled fetches have separate events.
-    const hasOwnEvent = isStepwise(view, partition) || throttledFetchRate(view, partition, id) !== undefined;
+    const hasOwnEvent = isStepwise(view, partition) || fetchesInSteps(view, partition, id);
     return hasOwnEvent ? [] : [{ partition, atMs: Math.max(next.atMs, view.nowMs) }];
   });
   if (fetches.length === 0) return [];

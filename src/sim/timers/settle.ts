@@ -2,6 +2,7 @@ import { NewConnections } from '../cluster/brokerAddresses';
 import { brokersWithMultipleDirs, createReplicas } from '../cluster/replicaDirs';
 import { removeTopicOffsets } from '../coordinators/groups';
 import { reloadCoordinator } from '../coordinators/reload';
+import { beginLargeCopies } from '../log/largeCopies';
 import { replicate, resetFollowerOffsets } from '../log/replication';
 import { noLeader, type Partition } from '../model/cluster';
 import { type FaultReaders, readFault } from '../model/faults';
@@ -33,8 +34,7 @@ const typesThatAffectCopies: ReadonlySet<ClusterRecord['type']> = new Set([
 ]);
 
 interface ChangedLog {
-  readonly topicId: string;
-  readonly partitionId: number;
+  readonly partition: Partition;
   readonly changes: Set<Change>;
 }
 
@@ -52,6 +52,8 @@ export class PendingBrokerWork {
   private readonly changedBrokers = new Set<number>();
   /** Brokers whose followers fetch again, so that they can return to the ISR. */
   private readonly recoveredBrokers = new Set<number>();
+  /** Brokers whose time to catch up has ended. */
+  private readonly caughtUpBrokers = new Set<number>();
   private readonly removedTopics = new Set<string>();
   private readonly topicsToCreate = new Set<string>();
   /** The fault `stepwise` (followers fetch one at a time) has ended, so the followers of all partitions fetch. */
@@ -136,7 +138,9 @@ export class PendingBrokerWork {
     load: 'nothing',
     'catching-up': ({ broker }) => {
       this.recoveredBrokers.add(broker);
+      this.caughtUpBrokers.add(broker);
     },
+    copying: 'nothing',
     'lose-ack': 'nothing',
     stepwise: () => {
       this.replicatesAll = true;
@@ -170,18 +174,18 @@ export class PendingBrokerWork {
         createReplicas(turn, broker, this.changedBrokers.has(broker.id) ? undefined : this.topicsToCreate);
     const hasChanges = this.changes.length + this.changedBrokers.size + this.recoveredBrokers.size > 0;
     if ((!hasChanges && !this.replicatesAll) || turn.hasNoLogs()) return;
-    for (const { topicId, partitionId, changes } of this.changedLogs(turn)) {
-      const partition = turn.partitionById(topicId, partitionId);
-      if (!partition) continue;
+    const changed = [...this.changedLogs(turn)];
+    const ofBrokers = [...this.changedBrokers, ...this.recoveredBrokers].flatMap((id) => turn.partitionsWithLogsOn(id));
+    const others = [...(this.replicatesAll ? turn.partitionsHoldingRecords() : []), ...ofBrokers];
+    beginLargeCopies(turn, [...changed.map(({ partition }) => partition), ...others], this.caughtUpBrokers);
+    for (const { partition, changes } of changed) {
       if (changes.has('leader')) resetFollowerOffsets(turn, partition);
       const isOnlyIsr = changes.size === 1 && changes.has('isr');
       // In some releases, the high watermark moves only with the next write after the ISR has shrunk (KAFKA-13091).
       if (!isOnlyIsr || turn.profile.raisesHighWatermarkOnShrink) replicate(turn, partition);
       if (changes.has('leader')) reloadCoordinator(turn, partition);
     }
-    if (this.replicatesAll) for (const partition of turn.partitionsHoldingRecords()) replicate(turn, partition);
-    for (const broker of [...this.changedBrokers, ...this.recoveredBrokers])
-      for (const partition of turn.partitionsWithLogsOn(broker)) replicate(turn, partition);
+    for (const partition of others) replicate(turn, partition);
   }
 
   /** The changed partitions with the kinds of change. If there are many changes, it omits partitions without logs. */
@@ -192,7 +196,9 @@ export class PendingBrokerWork {
       const partitionId = this.changedPartitions[index]!;
       const name = `${topicId}-${partitionId}`;
       if (withLogs && !withLogs.has(name)) return;
-      const entry = found.get(name) ?? { topicId, partitionId, changes: new Set() };
+      const partition = found.get(name)?.partition ?? turn.partitionById(topicId, partitionId);
+      if (!partition) return;
+      const entry = found.get(name) ?? { partition, changes: new Set() };
       entry.changes.add(this.changes[index]!);
       found.set(name, entry);
     });

@@ -4,8 +4,10 @@ import { replicate } from '../log/replication';
 import { throttledFetchMs } from '../log/throttleDeadline';
 import { fetchThrottled, hasThrottledCopy, lagsWithoutThrottle } from '../log/throttledCopies';
 import type { ClusterNode } from '../model/cluster';
+import { copyingSinceMs, copyRateMeta, copyRateOf } from '../model/copyRate';
 import { canCatchUp } from '../model/liveness';
 import {
+  isAtFullSpeed,
   type NextFetch,
   nextFetchOf,
   type QuotaUsage,
@@ -31,9 +33,20 @@ export function wakeThrottledBrokers(turn: Turn): void {
   const nextFetches = new Map<number, NextFetch>();
   for (const id of throttledBrokerIds(turn)) {
     if (nextFetchOf(usage, id).kind === 'first') continue;
-    nextFetches.set(id, { kind: 'planned', atMs: turn.nowMs, isThrottleDeleted: lagsWithoutThrottle(turn, id) });
+    const isThrottleDeleted = copyingSinceMs(turn, id) === undefined && lagsWithoutThrottle(turn, id);
+    nextFetches.set(id, { kind: 'planned', atMs: turn.nowMs, isThrottleDeleted });
   }
   storeQuotaUsage(turn, { ...usage, nextFetches });
+}
+
+/**
+ * Sets the rate at which a broker copies, also for the rest of the running copies.
+ * @param rate bytes/s; undefined for no limit
+ */
+export function setCopyRate(turn: Turn, rate: number | undefined): void {
+  if (rate === copyRateOf(turn)) return;
+  turn.setMeta(copyRateMeta, rate === undefined ? undefined : String(rate));
+  wakeThrottledBrokers(turn);
 }
 
 /** The next fetch of a throttled broker. Its replicas that have caught up then join the ISR. */
@@ -45,7 +58,8 @@ export function* throttledFetch(
   const { id } = node;
   const next = nextFetchOf(usage, id);
   const throttled = !(next.kind === 'planned' && next.isThrottleDeleted);
-  const isIdle = view.catchUpTimeMs() > 0 && !usage?.transfers.some(({ follower }) => follower === id);
+  const hasOtherDelay = view.catchUpTimeMs() > 0 || copyingSinceMs(view, id) !== undefined;
+  const isIdle = hasOtherDelay && !usage?.transfers.some((each) => each.follower === id && !isAtFullSpeed(each.quotas));
   const idle = isIdle ? ({ isThrottleIdle: true } as const) : {};
   const cause = { kind: 'due', rule: 'caught-up', throttled, ...idle, ...causeBroker(id) } as const;
   const canJoin = canCatchUp(node) && view.controller.isAvailable(view);

@@ -12,6 +12,7 @@ import { dirname, join } from '../../host/paths';
 import { addressProblem } from '../../sim/cluster/brokerAddresses';
 import { startNewCluster } from '../../sim/cluster/newCluster';
 import type { ClusterPlan } from '../../sim/model/clusterPlan';
+import { copyRateMeta, defaultCopyRate } from '../../sim/model/copyRate';
 import { hostNamesMeta } from '../../sim/model/hostNames';
 import { addressConfigs } from '../../sim/model/listeners';
 import { zooKeeperStoppedMeta } from '../../sim/model/zooKeeperState';
@@ -33,6 +34,8 @@ export interface NewCluster extends Omit<ClusterPlan, 'directoryIdRandom'> {
   readonly timeZone?: string | undefined;
   /** Further names of this computer, in lower case. */
   readonly hostNames?: readonly string[] | undefined;
+  /** Its brokers copy at an unlimited rate, as before 2.0.0. Only the stored plans of that time lack this field. */
+  readonly copiesAtOnce?: boolean | undefined;
   /** The command that creates it, as typed. */
   readonly words: readonly string[];
   /** The stored form of a compose file. The caller of `createCluster` starts its containers in `populate`. */
@@ -47,7 +50,7 @@ type StoredPlan = Omit<NewCluster, 'profile' | 'seed'> & { readonly profile: Pro
  */
 export function parseStoredPlan(json: string): NewCluster {
   const plan = JSON.parse(json) as StoredPlan;
-  return { ...plan, profile: profiles[plan.profile], seed: BigInt(plan.seed) };
+  return { copiesAtOnce: true, ...plan, profile: profiles[plan.profile], seed: BigInt(plan.seed) };
 }
 
 /**
@@ -198,7 +201,7 @@ function clusterBytes(
   wallClock: () => number,
   populate?: (session: ClusterSession) => void,
 ): Uint8Array {
-  const { profile } = cluster;
+  const { profile, copiesAtOnce = false } = cluster;
   const random = SeededRandom.fromSeed(cluster.seed);
   // Only a copy of a real cluster (`kafka-lab init --like`) has `control`. It keeps the cluster id of the original.
   const clusterId = cluster.control?.clusterId ?? profile.clusterId ?? uuidText(random.bytes(16));
@@ -215,11 +218,17 @@ function clusterBytes(
     ...(cluster.timeZone !== undefined && { timeZone: cluster.timeZone }),
     ...(cluster.hostNames?.length && { [hostNamesMeta]: cluster.hostNames.join() }),
     ...(cluster.brokers === 0 && 'zookeeper.connect' in profile.serverProperties && { [zooKeeperStoppedMeta]: 'true' }),
+    ...(!copiesAtOnce && { [copyRateMeta]: String(defaultCopyRate) }),
     nowMs: String(cluster.startMs),
     wallMs: String(createdMs),
     brokerConfigs: JSON.stringify(plan.brokerConfigs),
     // The settings with which the cluster was created. `parseStoredPlan` reads them.
-    made: JSON.stringify({ ...plan, profile: profile.id, seed: String(cluster.seed) } satisfies StoredPlan),
+    made: JSON.stringify({
+      ...plan,
+      copiesAtOnce,
+      profile: profile.id,
+      seed: String(cluster.seed),
+    } satisfies StoredPlan),
     // Commands alone cannot rebuild a populated cluster, unless its plan has the compose file.
     ...((!populate || cluster.compose !== undefined) && { [stretchesMetaName]: noStretchesYet }),
   };

@@ -85,6 +85,8 @@ const migrations: Readonly<Record<number, Migration>> = {
   16: () => undefined,
   // Version 18 has the same tables. Earlier releases cannot read its steady load.
   17: () => undefined,
+  // Version 19 has the same tables. Earlier releases do not know its rate of copies.
+  18: () => undefined,
 };
 
 /**

@@ -19,6 +19,7 @@ async function valuesAfterFreeze(settings: string): Promise<string> {
 
 // Kafka 4.3.1 also reversed the five batches whose requests timed out together.
 test.each([
+  ['enable.idempotence=false', '0 1 2 7 6 5 4 3 8 9 10 11'],
   [`enable.idempotence=false ${inFlight}=5`, '0 1 2 7 6 5 4 3 8 9 10 11'],
   [`enable.idempotence=false ${inFlight}=2`, '0 1 2 4 3 5 6 7 8 9 10 11'],
   [`enable.idempotence=false ${inFlight}=1`, '0 1 2 3 4 5 6 7 8 9 10 11'],

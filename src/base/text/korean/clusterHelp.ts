@@ -181,9 +181,6 @@ export const clusterHelpSentences = {
     '레플리카마다 로그와 로그 끝 오프셋(LEO), 하이 워터마크(HW)를 그립니다',
   'let followers fetch one by one: at each kafka-lab clock step, or after replica.fetch.wait.max.ms':
     '팔로워가 한 단계씩 복제하게 합니다(kafka-lab clock step을 실행하거나 replica.fetch.wait.max.ms가 지날 때마다)',
-  'let a broker that starts need this long to return to the ISRs, as in a busy cluster':
-    '트래픽이 많은 클러스터처럼, 시작한 브로커가 이 시간이 지나야 ISR에 복귀하게 합니다',
-  'such as 45s; 0s means at once, as in a new cluster': '예: 45s. 0s이면 새 클러스터처럼 바로 복귀합니다',
   'let followers fetch immediately, as in a new cluster': '새 클러스터에서처럼 팔로워가 바로 복제하게 합니다',
   'list every record: whether it was acknowledged, which brokers have it, and why it was lost':
     '레코드마다 성공 응답 여부, 저장한 브로커, 유실 원인을 보여 줍니다',

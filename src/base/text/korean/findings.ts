@@ -98,8 +98,8 @@ export const findingSentences = {
     '컨트롤러는 주기적으로 확인해서 리더를 되돌립니다({0}).',
   '{0} It skips a broker whose imbalance is not above {1}.': '{0} 불균형 비율이 {1} 이하인 브로커는 건너뜁니다.',
   'Without a command, it leads from {0} on.': '그대로 두면 {0}에 선호 리더로 돌아갑니다.',
-  'On a copy, a replica was still out of sync under its throttle at {0}. The trial has not looked further.':
-    '사본에서는 {0}에도 스로틀이 걸린 레플리카가 따라잡지 못했습니다. 그 이후는 확인하지 않았습니다.',
+  'On a copy, a replica was still copying at {0}. The trial has not looked further.':
+    '사본에서는 {0}에도 레플리카가 복제를 끝내지 못했습니다. 그 이후는 확인하지 않았습니다.',
   'On a copy, waiting has not made it the leader of {0}.':
     '사본에서 기다려 보아도 선호 리더로 돌아가지 않은 파티션: {0}',
   'An election makes it the leader of {0} now, tested on a copy:':

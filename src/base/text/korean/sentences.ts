@@ -35,6 +35,7 @@ import { realClusterSentences } from './realCluster';
 import { recordSentences } from './records';
 import { rehearsalSentences } from './rehearse';
 import { repairSentences } from './repair';
+import { replicationSentences } from './replication';
 import { reportSentences } from './report';
 import { serverSentences } from './servers';
 import { shareSentences } from './share';
@@ -59,6 +60,7 @@ import { zooKeeperFailureSentences } from './zooKeeperFailure';
 export const korean = {
   ...addressSentences,
   ...apiSentences,
+  ...replicationSentences,
   ...storySentences,
   ...checkSentences,
   ...explainSentences,

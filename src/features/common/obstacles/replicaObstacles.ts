@@ -6,9 +6,11 @@ import { hasActiveLeader, isFetchingFrom } from '../../../sim/log/replication';
 import { quotasOf, throttledFetchRate, throttleRate } from '../../../sim/log/replicationThrottle';
 import { catchUpStartMs, isCatchingUp } from '../../../sim/model/catchUp';
 import type { Partition } from '../../../sim/model/cluster';
+import { copyingSinceMs, copyRateOf } from '../../../sim/model/copyRate';
 import { allowedLagMs } from '../../../sim/model/effectiveConfig';
 import { knowsEpoch, roundTripMs, unlinkedSinceMs } from '../../../sim/model/linkedNodes';
 import { heardBrokerIds } from '../../../sim/model/liveness';
+import { isAtFullSpeed } from '../../../sim/model/quotaUsage';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../sim/model/turn';
 import { reachesBroker, stalledSinceMs } from '../../../sim/model/wrongAddresses';
@@ -62,6 +64,7 @@ export function fetchObstacle(view: ClusterView, partition: Partition, id: numbe
     zooKeeperObstacle(view) ??
     unreachableController(view, partition, id) ??
     catchUp(view, partition, id) ??
+    largeCopy(view, partition, id) ??
     throttleObstacle(view, partition, id) ??
     slowRoundTrip(view, partition, id)
   );
@@ -89,6 +92,18 @@ function catchUp(view: ClusterView, partition: Partition, id: number): Obstacle 
   return { kind: 'catching-up', nodes: [id], sinceMs: catchUpStartMs(view, id), text };
 }
 
+function largeCopy(view: ClusterView, partition: Partition, id: number): Obstacle | undefined {
+  const bytes = isAtFullSpeed(quotasOf(view, partition, id)) ? missingBytes(view, partition, id) : 0;
+  if (bytes === 0) return undefined;
+  const text: Phrase = [
+    'broker {0} is still copying the missing {1} bytes, at {2} bytes/s',
+    id,
+    bytes,
+    copyRateOf(view)!,
+  ];
+  return { kind: 'catching-up', nodes: [id], sinceMs: copyingSinceMs(view, id), text };
+}
+
 function slowRoundTrip(view: ClusterView, { leader }: Partition, id: number): Obstacle | undefined {
   const tripMs = roundTripMs(view, id, leader);
   if (2 * tripMs <= allowedLagMs(view, leader)) return undefined;
@@ -111,8 +126,9 @@ function throttleText(view: ClusterView, partition: Partition, id: number): Phra
   const rate = throttledFetchRate(view, partition, id);
   if (rate === undefined || !isFetchingFrom(view, partition, id)) return undefined;
   const bytes = missingBytes(view, partition, id);
-  if (bytes === 0) return undefined;
-  const usedUp = quotasOf(view, partition, id).find((quota) => isUsedUp(view, quota));
+  const quotas = quotasOf(view, partition, id);
+  if (bytes === 0 || isAtFullSpeed(quotas)) return undefined;
+  const usedUp = quotas.find((quota) => isUsedUp(view, quota));
   if (usedUp) {
     const setting = `leader.replication.throttled.rate=${usedUp.rate}`;
     return [

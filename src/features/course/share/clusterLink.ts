@@ -121,8 +121,8 @@ function recordedStretches({ view, store }: ClusterSession): readonly LinkStep[]
 }
 
 function planOf(json: string): LinkPlan {
-  const plan = parseStoredPlan(json);
-  return { ...plan, profile: plan.profile.id, seed: String(plan.seed) };
+  const { copiesAtOnce, ...plan } = parseStoredPlan(json);
+  return { ...plan, ...(copiesAtOnce && { copiesAtOnce }), profile: plan.profile.id, seed: String(plan.seed) };
 }
 
 function tooLarge(): NoLinkPossible {

@@ -28,6 +28,7 @@ export interface LinkPlan {
   readonly controllers: number;
   readonly combined: boolean;
   readonly dynamicQuorum?: boolean | undefined;
+  readonly copiesAtOnce?: boolean | undefined;
   readonly clock: ClockMode;
   readonly timeZone?: string | undefined;
   readonly hostNames?: readonly string[] | undefined;

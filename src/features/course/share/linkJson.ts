@@ -75,6 +75,7 @@ const planSchema = object({
   controllers: wholeNumber(0, maxControllers),
   combined: boolean(),
   dynamicQuorum: optional(boolean()),
+  copiesAtOnce: optional(boolean()),
   clock: picklist(clockModes),
   timeZone: optional(pipe(string(), check(isTimeZone))),
   hostNames: optional(array(pipe(string(), check(isHostName)))),

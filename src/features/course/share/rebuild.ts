@@ -1,4 +1,4 @@
-import { thisRelease, unnamedReleases } from '../../../base/oldEffects';
+import { releaseHad, thisRelease, unnamedReleases } from '../../../base/oldEffects';
 import { profiles } from '../../../base/profiles/profiles';
 import type { Message } from '../../../base/text/phrase';
 import { Box } from '../../../host/box/box';
@@ -65,9 +65,10 @@ export function withRebuiltCluster<T>(
   return inScratchFolder('link', async (folder) => {
     const { plan } = link;
     const path = clusterFileIn(folder);
+    const copiesAtOnce = plan.copiesAtOnce || releaseHad(releases[0]!, 'copyingTakesNoTime');
     createPlannedCluster(
       path,
-      { ...plan, profile: profiles[plan.profile], seed: BigInt(plan.seed) },
+      { ...plan, copiesAtOnce, profile: profiles[plan.profile], seed: BigInt(plan.seed) },
       context.wallClock,
     );
     const world = new ReplayWorld(context, folder);

@@ -1,6 +1,7 @@
 import { uuidText } from '../../../base/jvm/uuid';
 import { inheritDirs, type OtherCluster, remainingDirs } from '../../../sim/cluster/servers/freshStart';
 import { type ZooKeeperDirs, zooKeeperDirs, zooKeeperDirsMeta } from '../../../sim/cluster/zookeeper/dataDirs';
+import { copyRateMeta } from '../../../sim/model/copyRate';
 import { hostNamesMeta } from '../../../sim/model/hostNames';
 import type { FormatDirectoryRecord } from '../../../sim/model/records';
 import type { ClusterView } from '../../../sim/model/turn';
@@ -29,7 +30,15 @@ interface Inheritance {
 }
 
 /** `reset` still returns to the cluster of `init` or `import`, and random ids do not repeat. The rest is set-up. */
-const inheritedMeta = ['made', 'origin', 'chance', hostNamesMeta, zooKeeperSecurityMeta, zooKeeperStartsMeta];
+const inheritedMeta = [
+  'made',
+  'origin',
+  'chance',
+  copyRateMeta,
+  hostNamesMeta,
+  zooKeeperSecurityMeta,
+  zooKeeperStartsMeta,
+];
 
 /** Whether a cluster has nothing that a fresh start would lose. */
 export function isEmptyCluster(view: ClusterView): boolean {

@@ -13,7 +13,7 @@ import { clientVersions } from '../versions';
 import { BufferPool } from './bufferPool';
 import { PartitionChooser } from './partitionChoice';
 import { type PartitionLeader, ProducerMetadata } from './producerMetadata';
-import { defaultBufferMemory, type ProducerSettings, readProducerSettings } from './producerSettings';
+import { defaultBufferMemory, inFlightSetting, type ProducerSettings, readProducerSettings } from './producerSettings';
 import { finishBatch, newBatch, type ReadyBatch, type SendCallback } from './readyBatch';
 import { Sender } from './sender';
 
@@ -100,7 +100,9 @@ export class ProducerClient {
   static create(environment: ClientEnvironment, properties: Properties): Result<ProducerClient, JavaException> {
     const read = readProducerSettings(properties, environment.profile.toolVersion);
     if (!read.ok) return read;
-    const settings = read.value;
+    const hasOneRequest =
+      !properties.has(inFlightSetting) && environment.hasOldEffect?.('producerDefaultsToOneRequest');
+    const settings = hasOneRequest ? { ...read.value, maxInFlight: 1 } : read.value;
     warnOfStaticBackoff(environment, properties);
     const warn = (message: string, logger: string) =>
       logNow(environment, 'WARN', message, `org.apache.kafka.clients.producer.${logger}`);

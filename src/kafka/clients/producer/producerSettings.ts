@@ -23,7 +23,7 @@ export const defaultDeliveryTimeoutMs = 120_000;
 export const defaultBufferMemory = 33_554_432;
 
 const int32Max = 2147483647;
-const inFlightSetting = 'max.in.flight.requests.per.connection';
+export const inFlightSetting = 'max.in.flight.requests.per.connection';
 
 /** An error that the producer's constructor finds after parsing the configuration. A KafkaException wraps it. */
 class ConstructorError extends ConfigError {}
@@ -43,10 +43,7 @@ export interface ProducerSettings {
   readonly isIdempotent: boolean;
   /** The warning if the producer disabled idempotence because more than 5 requests may be in flight. */
   readonly idempotenceWarning: string | undefined;
-  /**
-   * How many batches of a partition may wait for an answer. It is more than 1 only if the user has set
-   * max.in.flight.requests.per.connection, and no idempotence keeps the order.
-   */
+  /** How many batches of a partition may wait for an answer. Idempotence keeps their order, so it gets the value 1. */
   readonly maxInFlight: number;
   readonly transactionalId: string | undefined;
   readonly transactionTimeoutMs: number;
@@ -139,7 +136,7 @@ function read(properties: Properties, toolVersion: Profile['toolVersion']): Prod
   const raisesDeliveryTimeout = settings.deliveryTimeoutMs < minDeliveryMs;
   const deliveryTimeoutMs = raisesDeliveryTimeout ? minDeliveryMs : settings.deliveryTimeoutMs;
   const isIdempotent = outcome === true;
-  const maxInFlight = !isIdempotent && properties.has(inFlightSetting) ? inFlight : 1;
+  const maxInFlight = isIdempotent ? 1 : inFlight;
   return { ...settings, isIdempotent, maxInFlight, idempotenceWarning, deliveryTimeoutMs, raisesDeliveryTimeout };
 }
 

@@ -10,7 +10,15 @@ import { TransactionalProducer } from '../../clients/producer/transactionalProdu
 import type { ToolVersion } from '../../parsing/toolVersion';
 import { failAsJvmDoes } from '../failures';
 import { printLines } from '../output';
-import { canBeStopped, choosePacing, finishSecond, PacedLoad, recordsAtRateZero, waitForSignal } from '../pacedLoad';
+import {
+  asLoad,
+  canBeStopped,
+  choosePacing,
+  finishSecond,
+  PacedLoad,
+  recordsAtRateZero,
+  waitForSignal,
+} from '../pacedLoad';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
 import type { Tool, ToolContext } from '../tool';
@@ -61,7 +69,9 @@ function* runTest(context: ToolContext, options: ProducerPerfTestOptions): Waiti
   if (load) load.limits = limits;
   const writer = { producer, transactions, load };
   try {
-    const exitCode = yield* sendRecords(context, options, writer, payloadOf);
+    const exitCode = yield* asLoad(context, options.throughput, load !== undefined, () =>
+      sendRecords(context, options, writer, payloadOf),
+    );
     if (exitCode !== undefined) return exitCode;
   } finally {
     load?.endProtection();

@@ -13,6 +13,7 @@ import type { Properties } from '../../parsing/keyValues';
 import { failAsJvmDoes } from '../failures';
 import { parseOrShowHelp, readVerifiableClientConfig } from '../optionChecks';
 import {
+  asLoad,
   canBeStopped,
   choosePacing,
   finishSecond,
@@ -149,7 +150,7 @@ function* produce(context: ToolContext, options: VerifiableProducerOptions): Wai
     return stalls ? yield* waitForSignal(context, producer) : load?.exitCode;
   };
   printEvent('startup_complete');
-  const exitCode = yield* untilDeadline(sendRecords);
+  const exitCode = yield* asLoad(context, throughput, load !== undefined, () => untilDeadline(sendRecords));
   yield* shutDown();
   return exitCode ?? 0;
 }

@@ -153,7 +153,7 @@ function write(
   { batch, sent }: { readonly batch: RecordBatch | ErrorCode; readonly sent: SentBatch },
   losesAnswer: boolean,
 ): WriteResult {
-  const { clientId, wallMs, createdMs = turn.nowMs } = header;
+  const { clientId, createdMs = turn.nowMs } = header;
   const refused = (problem: Failure): WriteResult => ({ ...topicPartition, ...problem, baseOffset: -1 });
   if (typeof batch === 'string') return refused(failure(batch));
   if (isInternalTopic(topicPartition.topic) && clientId !== adminClientId && findPartition(turn, topicPartition))
@@ -163,7 +163,7 @@ function write(
   const former = replacedWhileFrozen(turn, connection, topicPartition, readyMs);
   if (typeof partition === 'string') {
     const isAccepted = former && acks === 1 && hasValidHeader(batch) && batch.producerId < 0 && !losesAnswer;
-    const baseOffset = isAccepted ? appendAndTruncate(turn, former, producedBatch(batch, wallMs)) : undefined;
+    const baseOffset = isAccepted ? appendAndTruncate(turn, former, producedBatch(batch, header)) : undefined;
     return baseOffset === undefined ? refused(failure(partition)) : { ...topicPartition, ...noError, baseOffset };
   }
   const problem = batch.isTransactional && problemOf(topicPartition);
@@ -188,7 +188,7 @@ function write(
     ...(retryEffect && { retryEffect }),
     ...(sent.isStoredAsDropped && { droppedChecksum: batch.checksum }),
   };
-  const outcome = appendBatch(turn, partition, acks, producedBatch(batch, wallMs, notes), skipAcknowledge);
+  const outcome = appendBatch(turn, partition, acks, producedBatch(batch, header, notes), skipAcknowledge);
   if (isFailure(outcome)) {
     if (acks !== 0) storeRefusal(turn, partition, acks, batch, outcome.errorCode);
     return { ...refused(outcome), ...(!outcome.errorCode.endsWith('TOO_LARGE') && { logStartOffset }) };
@@ -265,7 +265,7 @@ function hasValidHeader(batch: RecordBatch): boolean {
 }
 
 /** The fields of a client's batch that the log keeps. */
-function producedBatch(batch: RecordBatch, wallMs: number | undefined, notes: AppendNotes = {}): ProducedBatch {
+function producedBatch(batch: RecordBatch, header: RequestHeader, notes: AppendNotes = {}): ProducedBatch {
   const { recordCount, baseTimestampMs, maxTimestampMs, producerId, producerEpoch, baseSequence } = batch;
   const { compression, records, checksum, isTransactional } = batch;
   return {
@@ -282,6 +282,7 @@ function producedBatch(batch: RecordBatch, wallMs: number | undefined, notes: Ap
     compression,
     records,
     notes,
-    wallMs,
+    wallMs: header.wallMs,
+    isOfFastLoad: header.isOfFastLoad,
   };
 }

@@ -2,12 +2,15 @@ import { coordinatorPartition } from '../../../../base/jvm/murmur2';
 import { partitionText } from '../../../../base/protocol/topicPartition';
 import { countPhrase, nodePhrase, type Phrase } from '../../../../base/text/phrase';
 import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
+import { quotasOf } from '../../../../sim/log/replicationThrottle';
 import { writesAboveThrottle } from '../../../../sim/log/throttledCopies';
 import { isCatchingUp } from '../../../../sim/model/catchUp';
 import { noLeader, type Partition } from '../../../../sim/model/cluster';
 import { projectOf } from '../../../../sim/model/containers';
+import { isCopying } from '../../../../sim/model/copyRate';
 import { findPartition } from '../../../../sim/model/findPartition';
 import { isBroker, registeredBrokerIds, servingBrokerIds } from '../../../../sim/model/liveness';
+import { isAtFullSpeed } from '../../../../sim/model/quotaUsage';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../sim/model/topicNames';
 import { isZooKeeperStopped } from '../../../../sim/model/zooKeeperState';
@@ -104,7 +107,8 @@ const partitionFacts = {
 } satisfies Record<string, (view: StoredCluster, partition: Partition) => readonly Phrase[]>;
 
 function whoCatchesUp(view: StoredCluster, partition: Partition): readonly Phrase[] {
-  const ids = partition.replicas.filter((id) => isCatchingUp(view, partition, id) && servingBrokerIds(view).has(id));
+  const isBehind = (id: number) => isCatchingUp(view, partition, id) || isCopying(view, partition, id);
+  const ids = partition.replicas.filter((id) => isBehind(id) && servingBrokerIds(view).has(id));
   return ids.length > 0 ? [['Started, but still catching up: {0}.', brokersPhrase(ids)]] : [];
 }
 
@@ -130,10 +134,12 @@ export function killedCandidates(view: StoredCluster, partition: Partition): rea
 export function endlessCopies(view: StoredCluster, partition: Partition): readonly Phrase[] {
   const notes: Phrase[] = [];
   for (const id of partition.replicas) {
-    const isCopying = !partition.isr.includes(id) && typeof view.node(id)?.throttledSinceMs === 'number';
-    const rates = isCopying && writesAboveThrottle(view, partition, id);
+    const hasQuota = !partition.isr.includes(id) && typeof view.node(id)?.throttledSinceMs === 'number';
+    const rates = hasQuota && writesAboveThrottle(view, partition, id);
     if (!rates) continue;
-    const sentence = 'While producers write {1} bytes/s and the throttle allows only {2}, broker {0} never catches up.';
+    const sentence = isAtFullSpeed(quotasOf(view, partition, id))
+      ? 'While producers write {1} bytes/s and it copies only {2}, broker {0} never catches up.'
+      : 'While producers write {1} bytes/s and the throttle allows only {2}, broker {0} never catches up.';
     notes.push([sentence, id, rates.writeRate, rates.copyRate]);
   }
   return notes;

@@ -12,7 +12,7 @@ import { replicaObstacle } from '../../../common/obstacles/replicaObstacles';
 
 // "Never" needs a cluster that has come to rest. So a trial outlasts catch-ups and throttled copies.
 
-/** Cluster time, ms. Only a throttled copy can take longer. */
+/** Cluster time, ms. Only a large or throttled copy can take longer. */
 const maxBusyMs = 2 * maxCatchUpTimeMs;
 
 /** How long (ms) a trial waits in a cluster at rest. The controller checks for leaders once in an interval. */
@@ -68,6 +68,6 @@ export function horizonOf(
 }
 
 export const horizonText = (lookedUntilMs: number): Phrase => [
-  'On a copy, a replica was still out of sync under its throttle at {0}. The trial has not looked further.',
+  'On a copy, a replica was still copying at {0}. The trial has not looked further.',
   timeText(lookedUntilMs),
 ];

@@ -4,6 +4,7 @@ import { nextExpiryMs } from '../../../../sim/cluster/nodes';
 import { unsavedRecords } from '../../../../sim/log/pageCaches';
 import { hasActiveLeader } from '../../../../sim/log/replication';
 import type { Partition } from '../../../../sim/model/cluster';
+import { copyingSinceMs } from '../../../../sim/model/copyRate';
 import { uncleanElectionEnabled } from '../../../../sim/model/effectiveConfig';
 import { findPartition } from '../../../../sim/model/findPartition';
 import { type Knowledge, knowledgeOf } from '../../../../sim/model/knowledge';
@@ -302,5 +303,5 @@ function waysOutIn(diagnoses: readonly Diagnosis[], { leader }: Partition): Pick
 
 function isThrottled(view: StoredCluster, id: number): boolean {
   const broker = view.node(id);
-  return broker?.process === 'running' && broker.throttledSinceMs !== null;
+  return broker?.process === 'running' && broker.throttledSinceMs !== null && copyingSinceMs(view, id) === undefined;
 }

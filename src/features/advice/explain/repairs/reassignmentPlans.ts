@@ -6,6 +6,7 @@ import { reassignmentZnode } from '../../../../sim/cluster/zookeeper/reassignmen
 import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
 import { catchUpEndMs } from '../../../../sim/model/catchUp';
 import { type Partition, targetReplicas } from '../../../../sim/model/cluster';
+import { copyEndMs } from '../../../../sim/model/copyRate';
 import { addressText } from '../../../../sim/model/listeners';
 import { servingBrokerIds } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
@@ -74,7 +75,7 @@ function spareBrokers(view: StoredCluster, replicas: readonly number[], turn: nu
   const bestFirst = byRules<number>(
     (id) => slowFollower(view, id) !== undefined,
     neighbours,
-    (id) => catchUpEndMs(view, id) !== undefined,
+    (id) => (catchUpEndMs(view, id) ?? copyEndMs(view, id)) !== undefined,
   );
   while (left.length > 0) chosen.push(left.sort(bestFirst).shift()!);
   return chosen;

@@ -2,6 +2,7 @@ import type { Phrase } from '../../../../base/text/phrase';
 import { isFetching, isFetchingFrom } from '../../../../sim/log/replication';
 import { isCatchingUp } from '../../../../sim/model/catchUp';
 import { noLeader, type Partition } from '../../../../sim/model/cluster';
+import { isCopying } from '../../../../sim/model/copyRate';
 import { isLinked, roundTripMs } from '../../../../sim/model/linkedNodes';
 import type { ClusterView } from '../../../../sim/model/turn';
 
@@ -15,7 +16,7 @@ export function replicaRole(view: ClusterView, partition: Partition, id: number)
   if (!isFetching(view, id)) return ['{0}, down', syncState];
   if (view.partitionKnownTo(id, partition)?.leader === id) return ['{0}, still leads', syncState];
   if (!isLinked(view, id, partition.leader)) return ['{0}, link cut', syncState];
-  if (isCatchingUp(view, partition, id)) return ['{0}, catching up', syncState];
+  if (isCatchingUp(view, partition, id) || isCopying(view, partition, id)) return ['{0}, catching up', syncState];
   return isFetchingFrom(view, partition, id) && roundTripMs(view, id, partition.leader) === 0
     ? syncState
     : ['{0}, slow', syncState];

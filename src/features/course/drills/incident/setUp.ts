@@ -1,5 +1,5 @@
 import { compareTexts } from '../../../../base/compareTexts';
-import { thisRelease } from '../../../../base/oldEffects';
+import { releaseHad, thisRelease } from '../../../../base/oldEffects';
 import { profiles } from '../../../../base/profiles/profiles';
 import { clusterFileIn } from '../../../../storage/locations/clusterPaths';
 import { readCall } from '../../../common/command/arguments/readCall';
@@ -53,7 +53,8 @@ export async function setUp(
     ...incidents.map((each) => filled(each.file.drill.config, each.values)),
   );
   const cluster = { id: 'drill', brokers: first.file.drill.brokers, controllers: 3, combined: false, seed, config };
-  createLabCluster(clusterFileIn(folder), { ...cluster, clock: 'manual' }, profile, host.wallClock);
+  const copiesAtOnce = releaseHad(release, 'copyingTakesNoTime');
+  createLabCluster(clusterFileIn(folder), { ...cluster, clock: 'manual', copiesAtOnce }, profile, host.wallClock);
   const services = [serviceOf(first), second ? serviceOf(second) : healthyService(first.values)];
   // The order must not show which topic is affected.
   services.sort((one, other) => compareTexts(one.values.topic!, other.values.topic!));

@@ -1,7 +1,7 @@
 import type { ProfileId } from '../../../../base/profiles/profile';
 import { profiles } from '../../../../base/profiles/profiles';
 import { controllerOf } from '../../../../sim/cluster/controllers';
-import { createCluster } from '../../../../storage/files/createCluster';
+import { createCluster, type NewCluster } from '../../../../storage/files/createCluster';
 import { seededStartMs } from '../../../../storage/sessions/clock';
 import type { FrontMatter } from '../format/lab';
 
@@ -9,7 +9,8 @@ export type LabClusterPlan = Pick<
   FrontMatter,
   'id' | 'brokers' | 'controllers' | 'combined' | 'seed' | 'clock' | 'config'
 > &
-  Partial<Pick<FrontMatter, 'operator'>>;
+  Partial<Pick<FrontMatter, 'operator'>> &
+  Pick<NewCluster, 'copiesAtOnce'>;
 
 /**
  * Creates the cluster of a lab, without running the lab's set-up. The cluster has a fixed seed.
@@ -18,7 +19,7 @@ export type LabClusterPlan = Pick<
  */
 export function createLabCluster(
   path: string,
-  { id, brokers, controllers, combined, seed, clock, config }: LabClusterPlan,
+  { id, brokers, controllers, combined, seed, clock, config, copiesAtOnce }: LabClusterPlan,
   profileId: ProfileId,
   wallClock: () => number,
 ): void {
@@ -33,6 +34,7 @@ export function createLabCluster(
     combined: isCombined,
     seed: BigInt(seed),
     clock,
+    copiesAtOnce,
     timeZone: 'UTC',
     startMs: seededStartMs,
     brokerConfigs: config,
