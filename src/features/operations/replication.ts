@@ -1,9 +1,8 @@
 import { countPhrase, type Phrase } from '../../base/text/phrase';
-import { setCatchUpTime } from '../../sim/cluster/catchUp';
+import { setCatchUpTime, setCopyRate } from '../../sim/cluster/catchUp';
 import { type FetchStep, runFetchStep } from '../../sim/log/stepwiseFetches';
 import { isReplicationStepwise, setStepwiseReplication } from '../../sim/operations/faults';
 import { beginLoad, endLoad } from '../../sim/operations/load';
-import { setCopyRate } from '../../sim/timers/throttledFetches';
 import { type CliContext, CliRefusal, causeOf } from '../common/command/context';
 import { printWrapped } from '../common/command/printing/output';
 

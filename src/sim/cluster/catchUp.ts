@@ -1,5 +1,6 @@
 import { catchUpStartMs, hasReplicaOutsideIsr } from '../model/catchUp';
 import type { ClusterNode } from '../model/cluster';
+import { copyRateOf } from '../model/copyRate';
 import { faultRecord } from '../model/records';
 import type { Turn } from '../model/turn';
 
@@ -13,6 +14,18 @@ export function setCatchUpTime(turn: Turn, durationMs: number): void {
     turn.emit(durationMs > 0 ? { ...end, isReplaced: true } : end);
   }
   if (durationMs > 0) turn.emit(faultRecord({ kind: 'catch-up-time', durationMs }, turn.nowMs));
+}
+
+/**
+ * Sets the rate at which a broker copies, also for the rest of the running copies.
+ * @param rate bytes/s; undefined for no limit
+ */
+export function setCopyRate(turn: Turn, rate: number | undefined): void {
+  if (rate === copyRateOf(turn)) return;
+  const oldRate = turn.chosenCopyRate();
+  if (oldRate !== undefined)
+    turn.emit({ ...faultRecord({ kind: 'copy-rate', rate: oldRate }, null), isReplaced: true });
+  turn.emit(faultRecord({ kind: 'copy-rate', rate: rate ?? Number.POSITIVE_INFINITY }, turn.nowMs));
 }
 
 /** A started broker has joined. If all its replicas are in their ISRs, it has nothing to copy. */

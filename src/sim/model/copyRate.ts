@@ -5,16 +5,16 @@ import { isAtFullSpeed, nextFetchOf, quotaUsageOf } from './quotaUsage';
 import { faultRecord } from './records';
 import type { ClusterView, Turn } from './turn';
 
-/** The row of `meta` with the rate. Without it, as in a cluster of a release before 2.0.0, the rate is unlimited. */
+/** The row of `meta` with a cluster's first rate. A cluster from before 2.0.0 lacks it, and has an unlimited rate. */
 export const copyRateMeta = 'copyRate';
 
 /** Bytes/s. */
 export const defaultCopyRate = 100_000_000;
 
 /** Bytes/s. Undefined if it is unlimited. */
-export function copyRateOf(view: Pick<ClusterView, 'meta'>): number | undefined {
-  const text = view.meta(copyRateMeta);
-  return text === undefined ? undefined : Number(text);
+export function copyRateOf(view: ClusterView): number | undefined {
+  const rate = view.chosenCopyRate() ?? Number(view.meta(copyRateMeta));
+  return Number.isFinite(rate) ? rate : undefined;
 }
 
 /** The cluster time (ms) since which a broker has been copying at the rate. Undefined if it lacks little. */

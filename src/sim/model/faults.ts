@@ -18,6 +18,8 @@ interface FaultFields {
   readonly 'catch-up-time': { readonly durationMs: number };
   /** This broker has started, and its time to catch up is not over. See `busyKinds`. */
   readonly 'catching-up': { readonly broker: number };
+  /** The bytes/s at which a broker copies, which may be Infinity. See `busyKinds`. */
+  readonly 'copy-rate': { readonly rate: number };
   /** This broker lacks so much that it copies at the cluster's rate. See `busyKinds`. */
   readonly copying: { readonly broker: number };
   /** A producer writes to this topic while the clock moves. See `busyKinds`. */
@@ -61,7 +63,7 @@ export type LinkGroup = 'controllers' | 'zookeeper' | 'clients';
 export type FaultKind = keyof FaultFields;
 
 /** These are stored like faults, but a healthy, busy cluster has them too. So `view.faults()` leaves them out. */
-export const busyKinds: readonly FaultKind[] = ['catch-up-time', 'catching-up', 'copying', 'load'];
+export const busyKinds: readonly FaultKind[] = ['catch-up-time', 'catching-up', 'copy-rate', 'copying', 'load'];
 
 export type FaultOf<Kind extends FaultKind> = { readonly kind: Kind } & FaultFields[Kind];
 
@@ -122,6 +124,7 @@ const targetFormats: {
     read: (target) => ({ durationMs: Number(target) }),
   },
   'catching-up': brokerTargetFormat,
+  'copy-rate': { write: ({ rate }) => String(rate), read: (target) => ({ rate: Number(target) }) },
   copying: brokerTargetFormat,
   load: { write: ({ topic }) => topic, read: (topic) => ({ topic }) },
   'zookeeper-down': {

@@ -121,6 +121,8 @@ export interface LogView {
   faults(): readonly ActiveFault[];
   /** The time (ms) of `kafka-lab replication catch-up`. It is 0 in a new cluster. */
   catchUpTimeMs(): number;
+  /** The rate (bytes/s) of `kafka-lab replication catch-up --rate`, which may be Infinity. Use `copyRateOf`. */
+  chosenCopyRate(): number | undefined;
   /** The loads of `kafka-lab replication load`. Each `target` is a topic's name. */
   loads(): readonly ActiveFault[];
   /** Partitions for which some replica has a stored log, sorted by topic key and partition. */

@@ -67,6 +67,7 @@ const clearHandlers: FaultReaders<[Turn, readonly number[]], void> = {
   stepwise: 'nothing',
   'catch-up-time': 'nothing',
   'catching-up': 'nothing',
+  'copy-rate': 'nothing',
   copying: 'nothing',
   load: 'nothing',
   'full-disk': (fault, turn, ids) => {

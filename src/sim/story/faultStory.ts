@@ -102,6 +102,13 @@ const faultEventBuilders: {
     sinceMs === null
       ? undefined
       : nodeEvent('node', facts, broker, ['is catching up: it answers, but is not in sync yet'], 'catching up'),
+  'copy-rate': ({ rate }, { isReplaced }) => {
+    if (isReplaced) return undefined;
+    const what: Phrase = Number.isFinite(rate)
+      ? ['copy at {0} bytes/s outside the ISR', rate]
+      : ['copy without a limit'];
+    return basicEvent('config', ['followers'], what, 'rate of copies');
+  },
   copying: ({ broker }, { sinceMs }, facts) =>
     sinceMs === null
       ? undefined

@@ -47,6 +47,7 @@ const eventsByFault: FaultReaders<[ClusterView], Iterable<DueEvent>> = {
   // `nodeEvents` has the timer of a broker that is catching up.
   'catch-up-time': 'nothing',
   'catching-up': 'nothing',
+  'copy-rate': 'nothing',
   copying: 'nothing',
   // One timer writes all loads.
   load: 'nothing',

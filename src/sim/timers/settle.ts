@@ -140,6 +140,7 @@ export class PendingBrokerWork {
       this.recoveredBrokers.add(broker);
       this.caughtUpBrokers.add(broker);
     },
+    'copy-rate': 'nothing',
     copying: 'nothing',
     'lose-ack': 'nothing',
     stepwise: () => {

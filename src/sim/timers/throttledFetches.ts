@@ -4,7 +4,7 @@ import { replicate } from '../log/replication';
 import { throttledFetchMs } from '../log/throttleDeadline';
 import { fetchThrottled, hasThrottledCopy, lagsWithoutThrottle } from '../log/throttledCopies';
 import type { ClusterNode } from '../model/cluster';
-import { copyingSinceMs, copyRateMeta, copyRateOf } from '../model/copyRate';
+import { copyingSinceMs } from '../model/copyRate';
 import { canCatchUp } from '../model/liveness';
 import {
   isAtFullSpeed,
@@ -37,16 +37,6 @@ export function wakeThrottledBrokers(turn: Turn): void {
     nextFetches.set(id, { kind: 'planned', atMs: turn.nowMs, isThrottleDeleted });
   }
   storeQuotaUsage(turn, { ...usage, nextFetches });
-}
-
-/**
- * Sets the rate at which a broker copies, also for the rest of the running copies.
- * @param rate bytes/s; undefined for no limit
- */
-export function setCopyRate(turn: Turn, rate: number | undefined): void {
-  if (rate === copyRateOf(turn)) return;
-  turn.setMeta(copyRateMeta, rate === undefined ? undefined : String(rate));
-  wakeThrottledBrokers(turn);
 }
 
 /** The next fetch of a throttled broker. Its replicas that have caught up then join the ISR. */

@@ -143,6 +143,11 @@ export class LogsView extends BatchReader implements LogView {
     return Number(this.faultRows().find(({ kind }) => kind === 'catch-up-time')?.target ?? 0);
   }
 
+  chosenCopyRate(): number | undefined {
+    const row = this.faultRows().find(({ kind }) => kind === 'copy-rate');
+    return row && Number(row.target);
+  }
+
   loads(): readonly ActiveFault[] {
     return this.faultRows().filter(({ kind }) => kind === 'load');
   }

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { catchingUpUntilMs } from '../../../src/sim/model/catchUp';
-import { copyRateMeta } from '../../../src/sim/model/copyRate';
+import { copyRateMeta, copyRateOf } from '../../../src/sim/model/copyRate';
 import { historyDigest } from '../../../src/storage/store/digests';
 import { Console } from '../../property/console';
 
@@ -127,7 +127,7 @@ test('one jump of the clock writes the same logs and ISRs as many small ones', a
 test('a load that is faster than the rate leaves the followers in the ISR', async () => {
   const lab = await cluster('2:1:3', slowRate, `${write(50)} --command-property acks=1`, 'kafka-lab clock advance 1m');
   expect(await lab.outputOf(`kafka-topics ${server} --describe`)).toContain('Isr: 2,1,3');
-  expect(await lab.outputOf('kafka-lab events')).not.toContain('ISR');
+  expect(await lab.outputOf('kafka-lab events')).not.toContain('ISR shrinks');
 });
 
 test('a rolling restart and settle wait for the copy', async () => {
@@ -138,7 +138,7 @@ test('a rolling restart and settle wait for the copy', async () => {
 
 test('undo takes a new rate back, and a file without a rate copies at once', async () => {
   const lab = await cluster('2:1', 'kafka-lab broker stop 1', write(4), slowRate, 'kafka-lab undo');
-  expect(lab.withSession(({ view }) => view.meta(copyRateMeta))).toBe('100000000');
+  expect(lab.withSession(({ view }) => copyRateOf(view))).toBe(100_000_000);
   lab.withSession(({ store }) => store.setMeta(copyRateMeta, undefined));
   await lab.ok('kafka-lab broker start 1', 'kafka-lab assert pay-0␠isr␠1,2');
 });
