@@ -1,5 +1,5 @@
 import { build } from 'esbuild';
-import { withoutModule } from './patches.mjs';
+import { patchedKafkaClient, withoutModule } from './patches.mjs';
 import { replaceFile } from './replaceFile.mjs';
 
 /** The name of the bundle in dist. */
@@ -25,7 +25,7 @@ export async function writeKafkaClient() {
     // Without its own location, the library cannot load an optional native CRC package, and uses WebAssembly.
     define: { 'import.meta.url': 'undefined' },
     // Code from outside the bundle would run without the launcher's check of its owner.
-    plugins: [withoutModule(/^supports-color$/)],
+    plugins: [withoutModule(/^supports-color$/), patchedKafkaClient],
     metafile: true,
     write: false,
   });

@@ -1,4 +1,4 @@
-// The change to the text of just-bash. package.json pins its version, because another one may have another text.
+// The changes to the text of libraries. package-lock.json pins their versions. A patch that does not fit fails.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringsIn } from './usedSentences.mjs';
@@ -14,6 +14,24 @@ export const patchedJustBash = {
     onResolve({ filter: /^turndown$/ }, () => ({ external: true, sideEffects: false }));
     onLoad({ filter: /just-bash.dist.bundle.browser\.js$/ }, async ({ path }) => ({
       contents: await withUsedProgramsOnly(readFileSync(path, 'utf8')),
+    }));
+  },
+};
+
+/**
+ * Node runs a timer of over 2^31 ms at once. So after a SASL session of over 31 days, the client would log in again
+ * while it sends its first request.
+ * @type {import('esbuild').Plugin}
+ */
+export const patchedKafkaClient = {
+  name: 'patched-kafka-client',
+  setup({ onLoad }) {
+    onLoad({ filter: /platformatic.kafka.dist.network.connection\.js$/ }, ({ path }) => ({
+      contents: replace(
+        readFileSync(path, 'utf8'),
+        /Number\(sessionLifetimeMs\) \* 0\.8/,
+        (ms) => `Math.min(${ms}, 2 ** 31 - 1)`,
+      ),
     }));
   },
 };

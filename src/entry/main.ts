@@ -1,12 +1,16 @@
 import { basename, dirname } from 'node:path';
+import type { Message } from '../base/text/phrase';
 import { ownOptionHelp } from '../cli/readOwnCall';
+import { terminalTranslator } from '../features/common/command/language';
 import { withGitBashPathsRestored } from '../features/common/commandsOnPath/gitBashPaths';
+import { whyCallIsMistaken } from '../features/common/commandsOnPath/mistakenCall';
 import { withCommasRestored } from '../features/common/commandsOnPath/powerShellLists';
 import { type Api, createTestCluster } from '../features/waysIn/api/testCluster';
 import { useHost } from '../host/host';
 import { nodeHost } from '../host/node/nodeHost';
 import { programSupport } from '../host/node/shell/programSupport';
 import { processStreams } from '../host/node/terminal/processStreams';
+import type { Streams } from '../host/terminal/streams';
 import { toolOptionHelp } from '../kafka/tools/readToolCall';
 import { clusterHomeOfTool } from '../storage/locations/kafkaHome';
 import { answerCall, runAsProgram, runCaptured } from './commands';
@@ -22,7 +26,15 @@ export function main(): void {
   const helpOf = (option: string) => toolOptionHelp(name, option) ?? ownOptionHelp(words, option);
   const argv = process.platform === 'win32' ? withCommasRestored(words, helpOf) : words;
   const language = process.env.KAFKA_LAB_TEST_LANGUAGE;
-  runAsProgram(name, argv, language ? { ...processStreams, language } : processStreams).then(endProcess);
+  const streams = language ? { ...processStreams, language } : processStreams;
+  const mistake = whyCallIsMistaken(name, process.argv[1] ?? '', streams);
+  (mistake ? refuse(mistake, streams) : runAsProgram(name, argv, streams)).then(endProcess);
+}
+
+async function refuse(message: Message, streams: Streams): Promise<number> {
+  streams.output.printMessage(terminalTranslator(streams)(message));
+  streams.output.finish();
+  return 1;
 }
 
 /**

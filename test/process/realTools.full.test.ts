@@ -90,3 +90,30 @@ test('kafka-lab env moves its folder in front of a real tool', () => {
   const line = `${env}; PATH=${at('brew')}:$PATH; kafka-topics; ${env}; ${list}`;
   expect(sandbox.shell(line)).toEqual({ stdout: 'REAL\n\n', stderr: '', exitCode: 0 });
 });
+
+describe("a script that finds only a parent folder's cluster", () => {
+  const inSubfolder = (line, realFolder = at('apache/bin')) =>
+    `mkdir -p project/jobs; cd project; unset KAFKA_LAB_HOME; ${init}; PATH=$PATH:${realFolder}; cd jobs; ${line}`;
+
+  test('is refused if a real Kafka is on the PATH', () => {
+    expect(sandbox.shell(inSubfolder(list))).toEqual({
+      stdout: '',
+      stderr: expect.stringContaining(`the PATH also has a real Kafka in ${at('apache/bin')}. `),
+      exitCode: 1,
+    });
+  });
+
+  test.each([
+    ['without a real Kafka', inSubfolder(list, at('nowhere'))],
+    ["in the cluster's own folder", inSubfolder(`cd ..; ${list}`)],
+    ['with KAFKA_LAB_HOME', inSubfolder(`KAFKA_LAB_HOME=../.kafka-lab ${list}`)],
+    ['after kafka-lab env', inSubfolder(`eval "$(kafka-lab env)"; ${list}`)],
+    ['after kafka-lab env --bin', inSubfolder(`kafka-lab env --bin ../bin > /dev/null; ../bin/${list}`)],
+  ])('gets an answer %s', (_, line) => {
+    expect(sandbox.shell(line)).toEqual({ stdout: '\n', stderr: '', exitCode: 0 });
+  });
+
+  test.runIf(hasScript)('gets an answer if only its input is a terminal', async () => {
+    expect(await onTerminal(inSubfolder(`${list} > out 2>&1; echo "exit $?"`))).toMatch(/exit 0\n$/);
+  });
+});

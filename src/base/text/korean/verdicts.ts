@@ -102,4 +102,10 @@ export const verdictSentences = {
     '판정이 "안전하지 않음"이나 "알 수 없음"이면 종료 코드 1로 끝냅니다(기본값)',
   'exit with code 0 also if the verdict is "not safe" or "unknown"':
     '판정이 "안전하지 않음"이나 "알 수 없음"이어도 종료 코드 0으로 끝냅니다',
+  'This {0} is simulated by kafka-lab, and the PATH also has a real Kafka in {1}':
+    '이 {0}{은/는} kafka-lab의 시뮬레이션이며, PATH에는 실제 Kafka({1})도 있습니다',
+  'Call the real tool by its path. To use the simulated cluster of a parent folder, set KAFKA_LAB_HOME to {0}':
+    '실제 도구는 전체 경로로 실행하세요. 상위 폴더의 시뮬레이션 클러스터를 쓰려면 KAFKA_LAB_HOME에 지정할 경로: {0}',
+  'This result is about the cluster of a lab or a link, and not about your copy of a real cluster.':
+    '이 결과는 실제 클러스터의 사본이 아니라 실습이나 링크의 클러스터에 대한 것입니다.',
 } as const;

@@ -5,6 +5,7 @@ import type { ClusterView } from '../../../sim/model/turn';
 import { zooKeeperFailureOf, zooKeeperProblem } from '../../../sim/story/zooKeeperFailure';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { CheckFailed, type CliContext, CliRefusal, CliUsageError, causeOf } from '../../common/command/context';
+import { hiddenCopyText } from '../../common/command/hiddenCopy';
 import { printHintLine } from '../../common/command/hints/hint';
 import { warnOfLoss } from '../../common/command/hints/lossWarning';
 import { localized } from '../../common/command/language';
@@ -20,7 +21,7 @@ import { reassignLines } from './reassignLines';
 import { onlyCopyText } from './risks';
 import { withTemporaryCopy } from './temporaryCopy';
 import { loseBrokers, type Restart, restartBrokers } from './trials';
-import { type Judgement, judgementData, verdictLines } from './verdict';
+import { type Judgement, judge, judgementData, type Unknown, verdictLines } from './verdict';
 
 export interface RehearseOptions extends FormatOption {
   readonly all?: boolean;
@@ -117,7 +118,7 @@ export async function rehearseReassignment(
 ): Promise<void> {
   const canvas = await terminalCanvas(context);
   requireWorkingZooKeeper(context);
-  const result = await reassign(context, plan, options);
+  const result = withHiddenCopy(context, await reassign(context, plan, options));
   const { judgement, partitions, ...summary } = result;
   if (options.format === 'json')
     printEnvelope(context.print, 'rehearsed-reassignment', {
@@ -154,7 +155,20 @@ function requireWorkingZooKeeper(context: CliContext): void {
   throw new CliRefusal([sentence, zooKeeperProblem(failure)]);
 }
 
-function onCopy<T>(context: CliContext, action: (session: ClusterSession) => T): Promise<T> {
+async function onCopy<T extends Judged>(context: CliContext, action: (session: ClusterSession) => T): Promise<T> {
   requireWorkingZooKeeper(context);
-  return withTemporaryCopy(context, (copy) => copy.useLastTime(action));
+  return withHiddenCopy(context, await withTemporaryCopy(context, (copy) => copy.useLastTime(action)));
+}
+
+interface Judged {
+  readonly judgement: Judgement;
+}
+
+/** A user who has copied a real cluster into this folder takes "safe" for an answer about that cluster. */
+function withHiddenCopy<T extends Judged>(context: CliContext, result: T): T {
+  const text = hiddenCopyText(context);
+  if (!text) return result;
+  const { verdict, risks, unknowns } = result.judgement;
+  const hidden: Unknown = { fact: 'hiddenCopy', text, commands: [] };
+  return { ...result, judgement: judge(verdict === 'not safe', risks, [hidden, ...unknowns]) };
 }

@@ -16,6 +16,7 @@ export interface Unknown {
     | 'quorumLag'
     | 'movingPartitions'
     | 'earlierRelease'
+    | 'hiddenCopy'
     | 'writeRate';
   readonly text: Phrase;
   /** The commands that print the fact on the real cluster. */

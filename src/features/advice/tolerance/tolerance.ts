@@ -3,6 +3,7 @@ import type { Phrase } from '../../../base/text/phrase';
 import { isInternalTopic } from '../../../sim/model/topicNames';
 import { pathExists } from '../../../storage/store/clusterFile';
 import { type CliContext, CliRefusal } from '../../common/command/context';
+import { hiddenCopyText } from '../../common/command/hiddenCopy';
 import { printHintLine } from '../../common/command/hints/hint';
 import { localized, userTranslator } from '../../common/command/language';
 import { terminalCanvas } from '../../common/command/printing/canvas';
@@ -93,7 +94,7 @@ export async function showTolerance(
     throw new CliRefusal(['There is no cluster here. Ask about settings: kafka-lab tolerance --replication-factor 3']);
   const subject = hasSettings
     ? await subjectOfSettings(context, options, options.acks)
-    : context.open().read((view) => readSubject(view, name, options));
+    : subjectOfCluster(context, name, options);
   if (options.script) return printScript(context, await findAccident(context, subject, options), hasOwnIds);
 
   const { questions, searches, cells } = await findCells(context, subject, options);
@@ -131,6 +132,12 @@ export async function showTolerance(
       context.streams,
       localized(context, ['To get this accident as a script, add: --script {0}', told.goal]),
     );
+}
+
+function subjectOfCluster(context: CliContext, name: string | undefined, options: ToleranceOptions): Subject {
+  const subject = context.open().read((view) => readSubject(view, name, options));
+  const text = hiddenCopyText(context);
+  return text ? { ...subject, doubts: [{ text }, ...subject.doubts] } : subject;
 }
 
 /** The partitions of dependencies belong to the answer only if they decide a number. */

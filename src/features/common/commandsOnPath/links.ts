@@ -31,7 +31,9 @@ export function linkFolder(context: CliContext): string {
 }
 
 /** The places for the commands, best first: in the package, in `userFolder`, and beside the cluster's file. */
-export function folderCandidates(context: CliContext): readonly string[] {
+export function folderCandidates(
+  context: Pick<CliContext, 'packageFolder' | 'userFolder' | 'path'>,
+): readonly string[] {
   return [join(context.packageFolder, 'dist'), context.userFolder, dirname(context.path)]
     .filter((parent) => parent !== undefined)
     .map((parent) => join(parent, linkFolderName));

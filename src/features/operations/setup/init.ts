@@ -122,9 +122,11 @@ function clusterBasics(
   options: InitOptions,
 ): Pick<NewCluster, 'seed' | 'clock' | 'timeZone' | 'startMs' | 'hostNames'> {
   const isSeeded = options.seed !== undefined;
+  const usualClock = isSeeded ? 'manual' : 'live';
   return {
     seed: options.seed ?? BigInt(unseededRandom(256 ** randomSeedBytes)),
-    clock: options.clock ?? (isSeeded ? 'manual' : 'live'),
+    // A copy describes one moment. With a clock that moves, its reassignments would finish by themselves.
+    clock: options.clock ?? (options.like ? 'manual' : usualClock),
     // The same seed and commands must give the same bytes in every time zone.
     timeZone: options.timeZone ?? (isSeeded ? 'UTC' : undefined),
     hostNames: options.hostName,

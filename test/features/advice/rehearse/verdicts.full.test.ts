@@ -220,6 +220,44 @@ describe('a copy with all facts', () => {
   });
 });
 
+describe('a lab in the folder of a copy', () => {
+  test('gets no "safe", and meets no requirement', () => {
+    copyOf(healthy);
+    lab('lab start 1');
+    sandbox.run(`kafka-topics ${server} --create --topic a --replica-assignment 1:2:3`);
+    savePlan({ replicas: [3, 2, 1] });
+    const refusal = { stdout: expect.stringContaining('kafka-lab lab quit'), exitCode: 1 };
+    for (const words of [
+      'rehearse lose 1',
+      'rehearse restart',
+      'rehearse reassign plan.json',
+      'tolerance a --require 0',
+    ])
+      expect(lab(words), words).toMatchObject(refusal);
+  });
+
+  test('gets "safe" if the hidden cluster is no copy, or if the lab has made a copy of its own', () => {
+    simulate('--profile 4.3-kraft');
+    lab('lab start 1');
+    expect(json('rehearse restart').verdict).toBe('safe');
+    lab('lab quit');
+    copyOf(healthy);
+    lab('lab start 32');
+    copyWithAllFacts();
+    expect(json('rehearse lose 1').verdict).toBe('safe');
+  });
+});
+
+test.each([
+  ['', 'manual'],
+  [' --seed 7', 'manual'],
+  [' --clock live', 'live'],
+])('a copy with the options "%s" has the %s clock', (options, mode) => {
+  save('saved.txt', healthy);
+  lab(`init --like saved.txt${options}`);
+  expect(json('clock show').mode).toBe(mode);
+});
+
 describe('a copy of kafka-topics --describe alone', () => {
   test('names its gaps also with --quiet, and keeps them', () => {
     expect(copyOf(healthy)).toMatchObject({ stdout: '', stderr: expect.stringContaining('min.insync.replicas') });
