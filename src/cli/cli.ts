@@ -6,6 +6,7 @@ import type { Phrase } from '../base/text/phrase';
 import { UnknownEncoding } from '../base/text/unknownEncoding';
 import { currentActivity } from '../features/common/activity/current';
 import { CheckFailed, type CliContext, CliExit, CliRefusal, CliUsageError } from '../features/common/command/context';
+import { mayReport } from '../features/common/command/hints/freePlay';
 import { printHintLine, showsHints } from '../features/common/command/hints/hint';
 import { warnOfLoss } from '../features/common/command/hints/lossWarning';
 import { localized, useLanguageForNotices, userTranslator } from '../features/common/command/language';
@@ -162,6 +163,7 @@ const firstLesson = [
 const nextSteps: readonly Phrase[] = [
   ['It stops one of three brokers. Which broker leads orders-0 then, and why?'],
   ['Watch a lesson: kafka-lab tour    Start a lab: kafka-lab lab start 1'],
+  ['The report after each change: KAFKA_LAB_REPORT=never, or =always for a log'],
   ['For Korean, add --lang ko to a command of kafka-lab, or set LANG=ko_KR.UTF-8'],
   ['Help for a command: kafka-lab help COMMAND    Version: kafka-lab --version'],
 ];
@@ -279,10 +281,8 @@ export async function cli(context: CliContext): Promise<number> {
       const refusal = activity.refusalOf?.(namesOf(command));
       if (refusal) throw new CliRefusal(refusal);
       useLanguageForNotices(command.opts().lang);
-      if (showsHints(context.streams)) {
-        hintAtCourseElsewhere(context, namesOf(command));
-        report = reporterFor(context, typed.names[0] ?? '', command);
-      }
+      if (showsHints(context.streams)) hintAtCourseElsewhere(context, namesOf(command));
+      if (mayReport(context.streams)) report = reporterFor(context, typed.names[0] ?? '', command);
       return refuseIfClosedByExam(namesOf(command));
     });
   addMainHelp(program, context);

@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import type { CliContext } from '../features/common/command/context';
+import { reportSetting } from '../features/common/command/hints/freePlay';
 import { changeReporter, lossReporter, type Reporter } from '../features/views/changes/reporter';
 
 /** These commands leave the user's cluster alone, begin or end one, or run other commands that report by themselves. */
@@ -12,11 +13,17 @@ const unreported: ReadonlySet<string> = new Set([
 const servers: ReadonlySet<string> = new Set(['serve', 'web']);
 
 /**
- * What tells a terminal the effect of this command, by the purpose that the command declares.
+ * What tells the effect of this command, by the purpose that the command declares.
  * @param name the first word after `kafka-lab`
  */
 export function reporterFor(context: CliContext, name: string, command: Command): Reporter | undefined {
-  if (unreported.has(name) || (command.opts().format ?? 'text') !== 'text') return undefined;
-  if (command.declaredPurpose?.effect === 'changes' && !servers.has(name)) return changeReporter(context);
-  return lossReporter(context.streams, ['kafka-lab', ...context.argv]);
+  const isForProgram = (command.opts().format ?? 'text') !== 'text' && reportSetting() !== 'always';
+  if (unreported.has(name) || isForProgram) return undefined;
+  const reported = {
+    streams: context.streams,
+    words: ['kafka-lab', ...context.argv],
+    openContext: async () => context,
+  };
+  if (command.declaredPurpose?.effect === 'changes' && !servers.has(name)) return changeReporter(reported);
+  return lossReporter(reported);
 }

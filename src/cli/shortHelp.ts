@@ -33,6 +33,7 @@ export function shortHelpLines(
     '',
     translate(["All commands with descriptions, and all of Kafka's tools: kafka-lab help --all"]),
     translate(['Help for a command: kafka-lab help COMMAND    Version: kafka-lab --version']),
+    translate(['The report after each change: KAFKA_LAB_REPORT=never, or =always for a log']),
     translate(['For Korean, add --lang ko to a command of kafka-lab, or set LANG=ko_KR.UTF-8']),
   ];
 }

@@ -5,7 +5,13 @@ import { unlessFailed } from '../base/unlessFailed';
 import { printNoticeForNodes } from '../features/advice/explain/hints/notices';
 import { activityIn, currentActivity } from '../features/common/activity/current';
 import { useOwnReader } from '../features/common/command/arguments/readCall';
-import { flushBeforeWait, pause, terminalColumns, wholeInput } from '../features/common/command/commandStreams';
+import {
+  flushBeforeWait,
+  hasColour,
+  pause,
+  terminalColumns,
+  wholeInput,
+} from '../features/common/command/commandStreams';
 import type { CliContext } from '../features/common/command/context';
 import { reportOldFile } from '../features/common/command/hints/oldFileHint';
 import { terminalTranslator } from '../features/common/command/language';
@@ -101,7 +107,10 @@ export async function cliContext(
       return isTerminal(0) && isTerminal(1);
     },
     get colour() {
-      return !currentCommand().environment.NO_COLOR && isTerminal(1) ? codes : undefined;
+      return hasColour(streams, 1) ? codes : undefined;
+    },
+    get errorColour() {
+      return hasColour(streams, 2) ? codes : undefined;
     },
     columns,
     get home() {
@@ -123,9 +132,9 @@ async function dockerContext(
   return Object.assign(context, { printNoticeForNodes: () => printNoticeForNodes(context) });
 }
 
-/** Only a terminal gets hints, so a script need not load their code. */
+/** Only a terminal gets hints, so a script need not load their code unless it asks for the report. */
 function toolRunnerFor(streams: Streams): typeof runToolWithHint {
-  return streams.isTerminal(2) ? runToolWithHint : runTool;
+  return streams.isTerminal(2) || currentCommand().environment.KAFKA_LAB_REPORT ? runToolWithHint : runTool;
 }
 
 /** A lab's shell gets a command's output only at its end, so `docker exec k yes` would never end. In characters. */

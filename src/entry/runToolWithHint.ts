@@ -11,10 +11,11 @@ import {
 import { hintAtSimulation, mayConfuseWithRealKafka } from '../features/common/commandsOnPath/realToolHints';
 import { isClusterHidden } from '../features/course/labs/attempt/hiddenCluster';
 import { clockDistanceHint, clockJumpHint } from '../features/operations/clock/clockDistance';
-import { lossReporter } from '../features/views/changes/reporter';
+import { toolReporter } from '../features/views/changes/reporter';
 import { NoClusterError } from '../host/files/fileErrors';
 import { currentCommand } from '../host/process/commandState';
 import type { Streams } from '../host/terminal/streams';
+import { readToolCall } from '../kafka/tools/readToolCall';
 import { tools } from '../kafka/tools/registry';
 import { isReplayed, openSessions } from '../storage/sessions/openSessions';
 import { type OpenContext, runTool } from './runTool';
@@ -24,7 +25,7 @@ const speedNotice = ['The speed figures come from a simulation, and say nothing 
 /** The options with a time that the user may have taken from `date`. */
 const absoluteTime = /(?:^| )--(?:to-datetime|time)[ =]\d/;
 
-/** Runs one of Kafka's tools, such as kafka-topics. On a terminal, a hint follows if the user is stuck. */
+/** Runs one of Kafka's tools, such as kafka-topics. A hint follows if the user is stuck, and the report of a change. */
 export async function runToolWithHint(
   name: string,
   argv: readonly string[],
@@ -34,11 +35,18 @@ export async function runToolWithHint(
   // A drill hides the hints about its cluster, but not those about a tool's options.
   const { hidesHints } = streams;
   const hintStreams = hidesHints ? { ...streams, hidesHints: false } : streams;
-  if (!showsHints(hintStreams) || isReplayed()) return runTool(name, argv, streams, openContext);
+  const command = { streams, words: [name, ...argv], openContext: () => openContext(streams) };
+  const startReport = () => toolReporter(command, () => readToolCall(name, argv).changes);
+  if (!showsHints(hintStreams) || isReplayed()) {
+    const report = startReport();
+    const exitCode = await runTool(name, argv, streams, openContext);
+    await report?.(exitCode === 0);
+    return exitCode;
+  }
   const watcher = new ToolWatcher([name, ...argv], hintStreams, noteSearches(streams, openContext));
   try {
     if (tools[name] && mayConfuseWithRealKafka(streams)) await hintAtSimulation(name, () => openContext(streams));
-    const reportLoss = lossReporter(streams, [name, ...argv]);
+    const report = startReport();
     const exitCode = await runTool(name, argv, streams, openContext, watcher);
     const session = openSessions().at(-1);
     const jump = session && (exitCode !== 0 || currentCommand().hasLoggedError) && clockJumpHint(session);
@@ -49,7 +57,7 @@ export async function runToolWithHint(
     if (distance) printHintLine(hintStreams, localized(await openContext(streams), distance));
     if (exitCode === 0 && name.endsWith('-perf-test') && !argv.some((word) => /^(?:-h|--help|--version)$/.test(word)))
       printHintLine(hintStreams, localized(await openContext(streams), speedNotice));
-    await reportLoss?.(exitCode === 0);
+    await report?.(exitCode === 0);
     return exitCode;
   } catch (error) {
     if (!(error instanceof NoClusterError)) throw error;

@@ -82,10 +82,14 @@ async function play({ profile, partitions, config, steps }) {
   let before = await factsOf(terminal, copy, profile);
   for (const words of steps) {
     const piped = await pipe.run(`kafka-lab ${words}`, { isTerminal: false });
-    const shown = await terminal.run(`kafka-lab ${words}`, { showsOutput: true, variables: { NO_COLOR: '1' } });
+    const shown = await terminal.run(`kafka-lab ${words}`, {
+      showsOutput: true,
+      variables: { NO_COLOR: '1', KAFKA_LAB_REPORT: '' },
+    });
     expect(shown.exitCode, `${words}\n${shown.err}`).toBe(piped.exitCode);
     const after = await factsOf(terminal, copy, profile);
-    const rows = shown.out.split('\n').slice(piped.out.split('\n').length - 1, -1);
+    const ownRows = new Set(piped.err.split('\n'));
+    const rows = shown.err.split('\n').filter((row) => !ownRows.has(row) && !row.startsWith('kafka-lab: '));
     reports.push({ words, rows, before, after });
     before = after;
   }

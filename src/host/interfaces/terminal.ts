@@ -64,6 +64,7 @@ export interface Terminal {
   readonly columns: number | undefined;
   /** Undefined if the terminal does not report its height. */
   readonly rows?: number | undefined;
+  readonly hasColours: boolean;
   /** A typed input ends with Ctrl-Z and Enter, not with Ctrl-D. */
   readonly endsInputWithCtrlZ?: boolean;
   /** The page's guide is beside the terminal. It shows the current lab, drill or exam. */

@@ -8,8 +8,11 @@ import { interruptedExitCode } from './exitCodes';
  * for other commands. If it tries to, it ends as after Ctrl-C. A sleep of 0 ms is no wait.
  */
 export function innerCommandState(place: Pick<CommandState, 'folder' | 'environment' | 'ownsProcess'>): CommandState {
+  // Its caller reads its output, as a lab does. The user's wish for reports is not meant for that.
+  const { KAFKA_LAB_REPORT, ...withoutReport } = place.environment;
   return {
     ...place,
+    environment: KAFKA_LAB_REPORT ? withoutReport : place.environment,
     isInner: true,
     workBudget: currentBudget(),
     get identity() {

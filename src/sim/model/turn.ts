@@ -115,6 +115,8 @@ export interface PartitionControl {
   elect(turn: Turn, partition: Partition, type: ElectionType): Failure | undefined;
   /** Gives leadership back to preferred replicas, as the periodic check does. */
   balanceLeaders(turn: Turn): void;
+  /** The brokers to which that check would give their partitions now, if they are in sync. */
+  brokersToBalance(view: ClusterView): ReadonlySet<number>;
   /** When (ms) the controller checks the balance of leaders for the first time. It repeats that every interval (ms). */
   firstBalanceMs(view: ClusterView, intervalMs: number): number;
   /** Elects out-of-sync replicas if the configuration allows it, for one topic or for all. */

@@ -129,6 +129,14 @@ function logTaskEvent(view: ClusterView, { leader, task, byCleaner, atMs }: Next
   };
 }
 
+/** When (ms) the leader will delete records that are older than retention.ms already. Infinite if it has none. */
+export function overdueDeletionMs(view: ClusterView, partition: Partition): number {
+  const { retention, isCompacted } = taskTimesOf(view, partition);
+  if (retention > view.nowMs || !hasActiveLeader(view, partition)) return never;
+  return logTaskEvent(view, { leader: partition.leader, task: 'retention', byCleaner: isCompacted, atMs: retention })
+    .atMs;
+}
+
 const noTasks: TaskTimes = {
   isCompacted: false,
   retention: never,

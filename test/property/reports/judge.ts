@@ -35,10 +35,11 @@ function isSomeOf(text: string, partitions: readonly Described[]): boolean {
   return partitions.length === Number(count) && partitions.some((each) => each.name === name);
 }
 
-const someWith =
+/** The facts do not show what was between them, but a problem that has passed is in neither. */
+const passed =
   (problem): Check =>
-  ([text], _, after) =>
-    isSomeOf(text!, after.partitions.filter(problem));
+  ([text], before, after) =>
+    [before, after].every((facts) => !problem(named(facts, text!.split(' ').at(-1))));
 /** A partition that has changed may have a sentence of its own. It is not counted again. */
 const othersWith =
   (problem): Check =>
@@ -58,6 +59,7 @@ function judgePartition([name, text]: readonly string[], before: Facts, after: F
   const { leader, isr, replicas, minIsr } = partition;
   const truths = [
     elected(before)(partition) && `broker ${leader} leads now.`,
+    elected(before)(partition) && `broker ${leader} leads now (before: ${named(before, name).leader}).`,
     `${isr.length} of ${replicas.length} replicas ${isr.length === 1 ? 'is' : 'are'} in sync.`,
     `The replicas are ${replicas.join()} now.`,
     refuses(partition) && `Writes with acks=all fail: they need ${minIsr}.`,
@@ -95,7 +97,20 @@ const checks: Readonly<Record<string, Check>> = {
   '(\\S+-\\d+): ((?:broker \\d+ leads|\\d+ of \\d+ replicas|The replicas|Writes with|all replicas).*)': judgePartition,
   [`(?:Still w|W)ithout a leader: ${some}\\.(?: .*)?`]: othersWith(hasNoLeader),
   [`(?:Refusing writes with|Still refusing) acks=all: ${some}\\.(?: .*)?`]: othersWith(refuses),
-  [`The preferred leader does not lead again yet: ${some}\\.`]: someWith(awaitsPreferred),
+  'The preferred leader (?:takes over|does not lead) (\\d+ partitions|\\S+) (?:in|yet).*': ([text], _, after) => {
+    const waiting = after.partitions.filter(awaitsPreferred);
+    return text === (waiting.length === 1 ? waiting[0]!.name : `${waiting.length} partitions`);
+  },
+  'Leader (\\w+) -> (\\d+): (.*?)(?:, and (\\d+) more)?\\.': ([from, to, names, more = '0'], before, after) => {
+    const moved = after.partitions
+      .filter(({ name, leader }) => `${named(before, name).leader ?? 'none'} ${leader}` === `${from} ${to}`)
+      .map(({ name }) => name);
+    const listed = names!.split(', ');
+    return from !== to && listed.every((name) => moved.includes(name)) && listed.length + Number(more) === moved.length;
+  },
+  [`Meanwhile without a leader for .* s: ${some}\\.`]: passed(hasNoLeader),
+  [`Meanwhile refusing acks=all for .* s: ${some}\\.`]: passed(refuses),
+  [`Meanwhile under-replicated for .* s: ${some}\\.`]: passed(lacksReplicas),
   [`With a new leader: ${some}\\.`]: ([text], before, after) =>
     isSomeOf(text!, after.partitions.filter(elected(before))),
   'Under-replicated: (\\d+) of (\\d+) partitions\\.': ([count, total], _, { partitions }) =>
@@ -145,7 +160,7 @@ export function faultsOf(rows: readonly string[], before: Facts, after: Facts, j
   const has = (problem) => after.partitions.some((each) => problem(each) && !problem(named(before, each.name) ?? each));
   if (has(hasNoLeader) && !/has no leader|Without a leader/.test(text)) faults.push('missing: no leader');
   if (has(refuses) && !/acks=all fail|Refusing/.test(text)) faults.push('missing: refused writes');
-  if (after.partitions.some(elected(before)) && !/leads now|new leader|More has changed/.test(text))
+  if (after.partitions.some(elected(before)) && !/leads now|new leader|Leader \w+ ->|More has changed/.test(text))
     faults.push('missing: an election');
   if (rows.length > 10 || rows.some((row) => row.length > 80)) faults.push('too large');
   return faults;

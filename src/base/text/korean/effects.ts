@@ -65,7 +65,23 @@ export const effectSentences = {
     '내 토픽의 ISR이 다시 acks=all 쓰기에 필요한 크기가 됐습니다.',
   'List the partitions: {0}': '파티션 목록 보기: {0}',
   "Refusing writes in Kafka's own topics: {0}.": 'Kafka 내부 토픽의 쓰기 거부: {0}',
-  'The preferred leader does not lead again yet: {0}.': '아직 선호 리더가 리더를 맡지 않음: {0}',
+  'broker {0} leads now (before: {1}).': '이제 브로커 {0}{이/가} 리더입니다(이전: {1}).',
+  'Leader {0} -> {1}: {2}.': '리더 {0} -> {1}: {2}',
+  'The preferred leader takes over {0} in {1}. To do it now: {2}':
+    '{1} 뒤에 선호 리더가 {0}{을/를} 넘겨받습니다. 지금 넘기기: {2}',
+  'The preferred leader does not lead {0} yet. To elect it: {1}':
+    '선호 리더가 아직 {0}{을/를} 맡지 않았습니다. 선출하기: {1}',
+
+  // What began and ended during a command.
+  'Meanwhile without a leader for {1}: {0}.': '도중에 {1} 동안 리더 없음: {0}',
+  'Meanwhile refusing acks=all for {1}: {0}.': '도중에 {1} 동안 acks=all 쓰기 거부: {0}',
+  'Meanwhile under-replicated for {1}: {0}.': '도중에 {1} 동안 복제 부족: {0}',
+  'up to {0}': '최대 {0}',
+
+  // Settings.
+  'Refusing all writes, because no batch fits into {1} bytes: {0}.':
+    '{1}바이트에 들어가는 배치가 없어서 모든 쓰기 거부: {0}',
+  'In {1}, retention begins to delete records of {0}.': '{1} 뒤부터 {0}에서 보존 기간이 지난 레코드를 삭제합니다.',
 
   // What has not happened yet.
   'The cluster has not noticed the failure of {0} yet.': '클러스터는 아직 {0}의 장애를 감지하지 못했습니다.',
@@ -94,4 +110,8 @@ export const effectSentences = {
   'The clock moved by {0}. Nothing else has changed.': '클러스터 시간이 {0} 지났습니다. 그 밖에는 바뀐 것이 없습니다.',
   'Nothing has changed.': '바뀐 것이 없습니다.',
   'More has changed: {0}': '나머지 변화 보기: {0}',
+  "KAFKA_LAB_REPORT must be always or never, not '{0}'. It is ignored.":
+    "KAFKA_LAB_REPORT는 always나 never여야 합니다. '{0}'{은/는} 무시합니다.",
+  'The report after each change: KAFKA_LAB_REPORT=never, or =always for a log':
+    '변경 후 보고: 끄려면 KAFKA_LAB_REPORT=never, 로그에도 남기려면 =always',
 } as const;

@@ -40,6 +40,12 @@ export function terminalColumns({ isTerminal, shownColumns }: Streams): number |
   return isTerminal(1) && currentCommand().ownsProcess ? currentHost().terminal.columns : shownColumns;
 }
 
+/** Whether standard output (1) or standard error (2) gets colours. A pipe never does, so that snapshots stay equal. */
+export function hasColour({ isTerminal }: Streams, stream: 1 | 2): boolean {
+  const { environment, ownsProcess } = currentCommand();
+  return isTerminal(stream) && !environment.NO_COLOR && (!ownsProcess || currentHost().terminal.hasColours);
+}
+
 /** Shows all output, and hides the line of progress. */
 export function flushBeforeWait({ output, progress }: Streams): void {
   output.flush();

@@ -60,6 +60,8 @@ export interface CliContext {
   readonly isInteractive: boolean;
   /** Undefined if the output has no colours. */
   readonly colour: ColourCodes | undefined;
+  /** The same for standard error. */
+  readonly errorColour: ColourCodes | undefined;
   /** Waits for a key. Returns 'end' for q, Escape, Ctrl-C and Ctrl-D, and 'on' (continue) for other keys. */
   readonly nextKey: (options?: KeyOptions) => Promise<Key>;
   /** Columns of the terminal; undefined if there is none. */

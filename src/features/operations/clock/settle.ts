@@ -29,7 +29,7 @@ export async function settleCluster(context: CliContext, { until, limit }: Settl
   const checks = until && parseChecks(until);
   const session = context.open();
   // In free play, the report of every change says what has happened.
-  const tellsEvents = showsHints(context.streams) && !(isFreePlay(context.streams) && context.streams.isTerminal(1));
+  const tellsEvents = showsHints(context.streams) && !isFreePlay(context.streams);
   const start = tellsEvents && session.read((view) => [view.nowMs, view.past.nextOffset()] as const);
   const havePassed = () => checks!.every((check) => evaluateCheck(session.view, check).passed);
   if (checks) await runWaiting(session.waits.until(havePassed, limit ?? defaultLimitMs));

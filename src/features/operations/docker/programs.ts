@@ -4,10 +4,11 @@ import { notFoundExitCode } from '../../../host/process/exitCodes';
 import type { Streams } from '../../../host/terminal/streams';
 import { CommandRecorder } from '../../../storage/sessions/commandRecorder';
 import { withRecorder } from '../../../storage/sessions/openSessions';
+import { mayReport } from '../../common/command/hints/freePlay';
 import { printHintLine } from '../../common/command/hints/hint';
 import { localized, userTranslator } from '../../common/command/language';
 import { reportFailure } from '../../common/command/reportFailure';
-import { lossReporter } from '../../views/changes/reporter';
+import { dockerReporter } from '../../views/changes/reporter';
 import type { DockerContext } from './call';
 import { clusterKind, mayBeFromCompose } from './clusterKind';
 import { dockerArguments } from './commandLine';
@@ -28,9 +29,11 @@ export async function runDockerProgram(
   const words = ['docker', ...(argv ?? [])];
   const context = await openContext(argv ?? [], words);
   try {
-    const reportLoss = streams.isTerminal(2) ? lossReporter(streams, words) : undefined;
+    const report = mayReport(streams)
+      ? dockerReporter({ streams, words, openContext: async () => context })
+      : undefined;
     const exitCode = await withRecorder(new CommandRecorder(words), () => runDocker(context, argv));
-    await reportLoss?.(exitCode === 0);
+    await report?.(exitCode === 0);
     if (exitCode === notFoundExitCode && currentHost().isInstalled && !mayBeFromCompose(context.path, streams.output))
       printHintLine(streams, localized(context, ['this shell never starts the real {0} again. Leave it: exit', name]));
     return exitCode;

@@ -1,14 +1,17 @@
 import { parsePartitionName } from '../../../base/protocol/topicPartition';
 import { durationPhrase } from '../../../base/text/durations';
-import { type Phrase, type Translator, verbatim } from '../../../base/text/phrase';
+import { type Phrase, verbatim } from '../../../base/text/phrase';
 import type { EventGroup, EventKind } from '../../../sim/model/event';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClockMode } from '../../../storage/sessions/clock';
 import type { Finding } from './finding';
+import type { ReportCanvas } from './reportCanvas';
 import { type ClusterState, hasContinued } from './states';
 
 /** The worst first. The states show nodes, leaders and ISRs, but only the history has these, such as a cut link. */
 const toldKinds: readonly EventKind[] = ['loss', 'fault', 'deletion', 'config', 'cluster'];
+/** A tool confirms the setting that it has changed. */
+const kindsAfterTool: readonly EventKind[] = ['loss', 'fault', 'deletion'];
 
 /** A shorter time is only that of the command's own work, ms. */
 const minToldTimeMs = 5000;
@@ -20,11 +23,16 @@ const clockSentences = {
 } as const satisfies Readonly<Record<ClockMode, string>>;
 
 /** The entries of `kafka-lab events` that no other sentence of the report covers. */
-export function eventFindings(view: StoredCluster, before: ClusterState, translate: Translator): readonly Finding[] {
+export function eventFindings(
+  view: StoredCluster,
+  before: ClusterState,
+  { translate, followsTool }: ReportCanvas,
+): readonly Finding[] {
   if (!hasContinued(view, before)) return [];
+  const kinds = followsTool ? kindsAfterTool : toldKinds;
   return view.events
     .groupedSince(before.nextOffset, translate)
-    .filter(({ first }) => toldKinds.includes(first.kind) && !isWait(view, first.offset))
+    .filter(({ first }) => kinds.includes(first.kind) && !isWait(view, first.offset))
     .sort((one, other) => toldKinds.indexOf(one.first.kind) - toldKinds.indexOf(other.first.kind))
     .map((group) => findingOf(view, group));
 }

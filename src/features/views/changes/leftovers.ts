@@ -6,8 +6,7 @@ import { zooKeeperNotes } from '../../../sim/story/zooKeeperFailure';
 import { faultList, lastingFaults } from '../../common/command/cluster/lastingFaults';
 import type { Finding } from './finding';
 import { nodesPhrase } from './nodes';
-import { countOf, firstNameOf, hasChanged, maxNamedPartitions, type PartitionGroup } from './partitionChanges';
-import { hasSpread, having, someOf } from './partitions';
+import { countOf, firstNameOf, hasChanged, having, isCounted, type PartitionGroup, someOf } from './partitionChanges';
 import type { ClusterState } from './states';
 
 /** Whether a node is back or a fault has ended. Then the user may think that all is well. */
@@ -27,12 +26,11 @@ export function leftoverFindings(
 }
 
 function partitionLeftovers(groups: readonly PartitionGroup[]): readonly Finding[] {
-  const changed = groups.filter(hasChanged);
-  const isCounted = countOf(changed) > maxNamedPartitions;
+  const hasNumbers = isCounted(groups);
   for (const problem of ['hasNoLeader', 'refusesWrites'] as const) {
     // The report has counted these already.
-    if (isCounted && groups.some(({ before, after }) => before[problem] !== after[problem])) continue;
-    const left = having(isCounted ? groups : groups.filter((group) => !hasChanged(group)), problem);
+    if (hasNumbers && groups.some(({ before, after }) => before[problem] !== after[problem])) continue;
+    const left = having(hasNumbers ? groups : groups.filter((group) => !hasChanged(group)), problem);
     if (left.length === 0) continue;
     const sentence =
       problem === 'hasNoLeader'
@@ -67,11 +65,4 @@ function faultLeftovers(view: ClusterView): readonly Finding[] {
     ...zooKeeperNotes(view).map((text): Finding => ({ text, tone: 'warning' })),
     ...(faults.length > 0 ? [{ text: ['Faults that remain: {0}.', faultList(faults)], tone: 'warning' } as const] : []),
   ];
-}
-
-/** A broker that is back does not get its partitions back at once. */
-export function preferredLeaderFindings(groups: readonly PartitionGroup[]): readonly Finding[] {
-  if (!hasSpread(groups, 'awaitsPreferredLeader')) return [];
-  const waiting = someOf(having(groups, 'awaitsPreferredLeader'));
-  return [{ text: ['The preferred leader does not lead again yet: {0}.', waiting], tone: 'faint' }];
 }

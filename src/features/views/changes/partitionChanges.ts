@@ -1,18 +1,28 @@
 import { brokerIdList } from '../../../base/protocol/fields';
+import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { requiredIsrSize } from '../../../sim/log/replication';
-import { noLeader } from '../../../sim/model/cluster';
+import { noLeader, type Partition } from '../../../sim/model/cluster';
 import type { TopicOutline } from '../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../sim/model/topicNames';
 import type { ClusterView } from '../../../sim/model/turn';
 
-/** A report names this many changed partitions. It counts more. */
-export const maxNamedPartitions = 3;
+/** A report has a sentence for each of this many changed partitions. It counts more. */
+const maxNamedPartitions = 3;
+/** A row has no room for more names. */
+const maxListedPartitions = 10;
+/** The room for names in a row of 80 columns, beside the start of its sentence and the number of the others. */
+const maxListColumns = 38;
+
+/** A topic at one moment. */
+export interface TopicState extends TopicOutline {
+  /** For each text in `states`, the size of the ISR that acks=all needed at that moment. */
+  readonly minIsrs: ReadonlyMap<string, number>;
+}
+
+type Placement = Pick<Partition, 'leader' | 'replicas' | 'isr'>;
 
 /** What `kafka-topics --describe` shows of a partition, and what follows from it. */
-export interface PartitionState {
-  readonly leader: number;
-  readonly replicas: readonly number[];
-  readonly isr: readonly number[];
+export interface PartitionState extends Placement {
   readonly minIsr: number;
   readonly hasNoLeader: boolean;
   /** It has a leader, and too few replicas in sync for acks=all. */
@@ -40,20 +50,16 @@ export interface PartitionChanges {
 }
 
 /** All present partitions, each with its earlier state. */
-export function partitionChanges(
-  view: ClusterView,
-  before: readonly TopicOutline[],
-  after: readonly TopicOutline[],
-): PartitionChanges {
+export function partitionChanges(before: readonly TopicState[], after: readonly TopicState[]): PartitionChanges {
   const earlier = new Map(before.map((outline) => [outline.name, outline]));
-  const groups = after.flatMap((outline) => groupsOf(view, earlier.get(outline.name) ?? outline, outline));
+  const groups = after.flatMap((outline) => groupsOf(earlier.get(outline.name) ?? outline, outline));
   return {
     ofUsers: groups.filter(({ topic }) => !isInternalTopic(topic)),
     internal: groups.filter(({ topic }) => isInternalTopic(topic)),
   };
 }
 
-function groupsOf(view: ClusterView, before: TopicOutline, after: TopicOutline): readonly PartitionGroup[] {
+function groupsOf(before: TopicState, after: TopicState): readonly PartitionGroup[] {
   const { name: topic } = after;
   const [numbers, states] = [after.numbers.split(','), after.states.split(';')];
   // A topic only gets partitions at its end, and `undo` only takes them from there.
@@ -65,21 +71,33 @@ function groupsOf(view: ClusterView, before: TopicOutline, after: TopicOutline):
     const byEarlier = byStates.get(text) ?? new Map<string, PartitionGroup>();
     let group = byEarlier.get(earlierText);
     if (!group) {
-      const state = stateOf(view, topic, text);
-      const earlierState = earlierText === text ? state : stateOf(view, topic, earlierText);
+      const state = partitionState(placementOf(text), after.minIsrs.get(text)!);
+      const earlierState = partitionState(placementOf(earlierText), before.minIsrs.get(earlierText) ?? state.minIsr);
       group = { topic, numbers: [], count: 0, before: earlierState, after: state };
       byStates.set(text, byEarlier.set(earlierText, group));
     }
-    if (++group.count <= maxNamedPartitions) group.numbers.push(Number(numbers[index]));
+    if (++group.count <= maxListedPartitions) group.numbers.push(Number(numbers[index]));
   }
   return [...byStates.values()].flatMap((byEarlier) => [...byEarlier.values()]);
 }
 
-function stateOf(view: ClusterView, topic: string, text: string): PartitionState {
+export function topicStateOf(view: ClusterView, outline: TopicOutline): TopicState {
+  const minIsrs = new Map<string, number>();
+  for (const text of new Set(outline.states.split(';'))) {
+    const { leader, replicas } = placementOf(text);
+    minIsrs.set(text, requiredIsrSize(view, outline.name, leader, replicas.length));
+  }
+  return { ...outline, minIsrs };
+}
+
+/** @param text a part of `TopicOutline.states` */
+export function placementOf(text: string): Placement {
   const [leaderText, replicasText = '', isrText = ''] = text.split(' ');
-  const [leader, replicas, isr] = [Number(leaderText), brokerIdList(replicasText), brokerIdList(isrText)];
+  return { leader: Number(leaderText), replicas: brokerIdList(replicasText), isr: brokerIdList(isrText) };
+}
+
+export function partitionState({ leader, replicas, isr }: Placement, minIsr: number): PartitionState {
   const hasNoLeader = leader === noLeader;
-  const minIsr = requiredIsrSize(view, topic, leader, replicas.length);
   const [preferred = noLeader] = replicas;
   return {
     leader,
@@ -105,7 +123,31 @@ export const hasNewReplicas = ({ before, after }: PartitionGroup): boolean =>
 /** The ISR of a partition that stays without a leader does not matter to a user. */
 export function hasChanged(group: PartitionGroup): boolean {
   const { before, after } = group;
-  return after.hasNoLeader ? !before.hasNoLeader : hasNewLeader(group) || hasNewIsr(group) || hasNewReplicas(group);
+  if (after.hasNoLeader) return !before.hasNoLeader;
+  return (
+    hasNewLeader(group) || hasNewIsr(group) || hasNewReplicas(group) || before.refusesWrites !== after.refusesWrites
+  );
+}
+
+/** Whether too many partitions have changed for a sentence about each. */
+export function isCounted(groups: readonly PartitionGroup[]): boolean {
+  return countOf(groups.filter(hasChanged)) > maxNamedPartitions;
+}
+
+export type Problem = 'hasNoLeader' | 'refusesWrites' | 'isUnderReplicated' | 'awaitsPreferredLeader';
+
+/** The partitions that have a problem now. */
+export function having(groups: readonly PartitionGroup[], problem: Problem): readonly PartitionGroup[] {
+  return groups.filter(({ after }) => after[problem]);
+}
+
+export function hasSpread(groups: readonly PartitionGroup[], problem: Problem): boolean {
+  return groups.some(({ before, after }) => after[problem] && !before[problem]);
+}
+
+/** The higher, the worse. 0 if only the ISR or the replicas have changed. */
+export function troubleOf(group: PartitionGroup): number {
+  return 4 * Number(group.after.hasNoLeader) + 2 * Number(group.after.refusesWrites) + Number(hasNewLeader(group));
 }
 
 export function countOf(groups: readonly PartitionGroup[]): number {
@@ -115,4 +157,32 @@ export function countOf(groups: readonly PartitionGroup[]): number {
 /** The name of the first partition. `groups` must not be empty. */
 export function firstNameOf([first]: readonly PartitionGroup[]): string {
   return `${first!.topic}-${first!.numbers[0]}`;
+}
+
+/** The names of the first few partitions. */
+export function namesOf({ topic, numbers }: PartitionGroup): readonly string[] {
+  return numbers.map((number) => `${topic}-${number}`);
+}
+
+/** "orders-0", or "3000 partitions, such as orders-0". */
+export function oneOf(count: number, firstName: string): Phrase {
+  return count === 1 ? firstName : ['{0}, such as {1}', countPhrase(count, 'partition'), firstName];
+}
+
+export function someOf(groups: readonly PartitionGroup[]): Phrase {
+  return oneOf(countOf(groups), firstNameOf(groups));
+}
+
+/** "orders-0, orders-3", or as many names as a row holds, and the number of the others. */
+export function nameRow(groups: readonly PartitionGroup[]): Phrase {
+  const names = groups
+    .slice(0, maxListedPartitions)
+    .flatMap(({ topic, numbers }) => numbers.map((number) => ({ topic, number })))
+    .sort(
+      (one, other) => Number(one.topic > other.topic) - Number(one.topic < other.topic) || one.number - other.number,
+    )
+    .map(({ topic, number }) => `${topic}-${number}`);
+  while (names.length > 1 && names.join(', ').length > maxListColumns) names.pop();
+  const otherCount = countOf(groups) - names.length;
+  return otherCount > 0 ? ['{0}, and {1} more', names.join(', '), otherCount] : names.join(', ');
 }

@@ -1,8 +1,9 @@
-import { countPhrase, type Phrase } from '../../../base/text/phrase';
-import type { Partition } from '../../../sim/model/cluster';
+import type { Phrase } from '../../../base/text/phrase';
+import { noLeader, type Partition } from '../../../sim/model/cluster';
 import type { ClusterView } from '../../../sim/model/turn';
 import { confirmsWrites } from '../../common/obstacles/blockedWrites';
 import { type Finding, sentences } from './finding';
+import { type LeaderTeller, leaderList } from './leaders';
 import {
   countOf,
   firstNameOf,
@@ -10,9 +11,14 @@ import {
   hasNewIsr,
   hasNewLeader,
   hasNewReplicas,
-  maxNamedPartitions,
+  hasSpread,
+  having,
+  isCounted,
   type PartitionChanges,
   type PartitionGroup,
+  type Problem,
+  someOf,
+  troubleOf,
 } from './partitionChanges';
 
 export interface PartitionFinding extends Finding {
@@ -20,55 +26,53 @@ export interface PartitionFinding extends Finding {
   readonly partition?: Partition;
 }
 
-type Problem = 'hasNoLeader' | 'refusesWrites' | 'isUnderReplicated' | 'awaitsPreferredLeader';
-
-/** The partitions that have a problem now. */
-export function having(groups: readonly PartitionGroup[], problem: Problem): readonly PartitionGroup[] {
-  return groups.filter(({ after }) => after[problem]);
-}
-
-export function hasSpread(groups: readonly PartitionGroup[], problem: Problem): boolean {
-  return groups.some(({ before, after }) => after[problem] && !before[problem]);
-}
-
 function hasEnded(groups: readonly PartitionGroup[], problem: Problem): boolean {
   return groups.some(({ before }) => before[problem]) && having(groups, problem).length === 0;
 }
 
 /** A sentence for each of a few changed partitions, or the numbers of many. The worst comes first. */
-export function partitionFindings(view: ClusterView, changes: PartitionChanges): readonly PartitionFinding[] {
+export function partitionFindings(
+  view: ClusterView,
+  changes: PartitionChanges,
+  tellLeaders: LeaderTeller = leaderList,
+): readonly PartitionFinding[] {
   const { ofUsers, internal } = changes;
   const changed = ofUsers.filter(hasChanged);
   const isAllInSync = hasEnded([...ofUsers, ...internal], 'isUnderReplicated');
-  const isCounted = countOf(changed) > maxNamedPartitions;
-  const findings = isCounted
-    ? countedFindings(ofUsers, isAllInSync)
-    : changed.toSorted(byTrouble).flatMap((group) => namedFindings(view, group, isAllInSync));
+  const isAlone = countOf(changed) === 1;
+  const findings = isCounted(ofUsers)
+    ? countedFindings(ofUsers, isAllInSync, tellLeaders)
+    : changed
+        .toSorted((one, other) => troubleOf(other) - troubleOf(one))
+        .flatMap((group) => namedFindings(view, group, { isAllInSync, isAlone }));
   // A single partition has its drawing below its name.
-  if (isAllInSync && findings.length === 0 && countOf(changed) === 1) {
+  if (isAllInSync && findings.length === 0 && isAlone) {
     const partition = view.partition(view.topic(changed[0]!.topic)!, changed[0]!.numbers[0]!)!;
     const text: Phrase = ['{0}: all replicas are in sync again.', firstNameOf(changed)];
     return [{ text, tone: 'good', partition, beginsWithName: true }];
   }
-  const listing: Finding = { text: ['List the partitions: {0}', 'kafka-lab status --all'], tone: 'faint' };
   const isBad = ({ tone }: Finding) => tone === 'bad';
   return [
     ...findings.filter(isBad),
     ...internalFindings(internal),
     ...findings.filter((each) => !isBad(each)),
     ...(isAllInSync ? [{ text: ['All replicas are in sync again.'], tone: 'good' } as const] : []),
-    ...(isCounted && findings.length > 0 ? [listing] : []),
   ];
 }
 
-function byTrouble(one: PartitionGroup, other: PartitionGroup): number {
-  const troubleOf = (group: PartitionGroup): number =>
-    4 * Number(group.after.hasNoLeader) + 2 * Number(group.after.refusesWrites) + Number(hasNewLeader(group));
-  return troubleOf(other) - troubleOf(one);
-}
-
-function namedFindings(view: ClusterView, group: PartitionGroup, isAllInSync: boolean): readonly PartitionFinding[] {
+function namedFindings(
+  view: ClusterView,
+  group: PartitionGroup,
+  { isAllInSync, isAlone }: { readonly isAllInSync: boolean; readonly isAlone: boolean },
+): readonly PartitionFinding[] {
   const { topic, before, after } = group;
+  // If the leader of a single partition has failed, the report has named that broker already.
+  const namesOldLeader = before.leader !== noLeader && (!isAlone || after.isr.includes(before.leader));
+  const election: Phrase = namesOldLeader
+    ? ['broker {0} leads now (before: {1}).', after.leader, before.leader]
+    : ['broker {0} leads now.', after.leader];
+  const tellsIsr =
+    after.refusesWrites || (!isAllInSync && after.replicas.length > 1 && (hasNewIsr(group) || after.isUnderReplicated));
   const findings: PartitionFinding[] = [];
   for (const number of group.numbers) {
     const name = `${topic}-${number}`;
@@ -82,8 +86,8 @@ function namedFindings(view: ClusterView, group: PartitionGroup, isAllInSync: bo
     const isrSentence = after.isr.length === 1 ? '{0} of {1} replicas is in sync.' : '{0} of {1} replicas are in sync.';
     const hasRecovered = (before.hasNoLeader || before.refusesWrites) && confirmsWrites(view, partition);
     const facts: readonly (Phrase | false)[] = [
-      hasNewLeader(group) && ['broker {0} leads now.', after.leader],
-      !isAllInSync && after.replicas.length > 1 && [isrSentence, after.isr.length, after.replicas.length],
+      hasNewLeader(group) && election,
+      tellsIsr && [isrSentence, after.isr.length, after.replicas.length],
       hasNewReplicas(group) && ['The replicas are {0} now.', after.replicas.join()],
       after.refusesWrites && ['Writes with acks=all fail: they need {0}.', after.minIsr],
       hasRecovered && ['Writes with acks=all work again.'],
@@ -97,7 +101,11 @@ function namedFindings(view: ClusterView, group: PartitionGroup, isAllInSync: bo
 }
 
 /** Each number is that of the present, so that `kafka-topics --describe` confirms it. */
-function countedFindings(groups: readonly PartitionGroup[], isAllInSync: boolean): readonly Finding[] {
+function countedFindings(
+  groups: readonly PartitionGroup[],
+  isAllInSync: boolean,
+  tellLeaders: LeaderTeller,
+): readonly Finding[] {
   const findings: Finding[] = [];
   const [leaderless, refusing] = [having(groups, 'hasNoLeader'), having(groups, 'refusesWrites')];
   const hasMoved = (problem: Problem) => groups.some(({ before, after }) => before[problem] !== after[problem]);
@@ -106,7 +114,7 @@ function countedFindings(groups: readonly PartitionGroup[], isAllInSync: boolean
   if (refusing.length > 0 && hasMoved('refusesWrites'))
     findings.push({ text: ['Refusing writes with acks=all: {0}.', someOf(refusing)], tone: 'bad' });
   const elected = groups.filter(hasNewLeader);
-  if (elected.length > 0) findings.push({ text: ['With a new leader: {0}.', someOf(elected)] });
+  if (elected.length > 0) findings.push(...tellLeaders(elected));
   const lacking = having(groups, 'isUnderReplicated');
   if (lacking.length > 0 && groups.some(hasNewIsr))
     findings.push({ text: ['Under-replicated: {0} of {1} partitions.', countOf(lacking), countOf(groups)] });
@@ -124,10 +132,4 @@ function internalFindings(groups: readonly PartitionGroup[]): readonly Finding[]
   if (!hasSpread(groups, 'hasNoLeader') && !hasSpread(groups, 'refusesWrites')) return [];
   const failing = groups.filter(({ after }) => after.hasNoLeader || after.refusesWrites);
   return [{ text: ["Refusing writes in Kafka's own topics: {0}.", someOf(failing)], tone: 'bad' }];
-}
-
-/** "orders-0", or "3000 partitions, such as orders-0". */
-export function someOf(groups: readonly PartitionGroup[]): Phrase {
-  const count = countOf(groups);
-  return count === 1 ? firstNameOf(groups) : ['{0}, such as {1}', countPhrase(count, 'partition'), firstNameOf(groups)];
 }

@@ -1,85 +1,91 @@
-import { parsePartitionName, partitionText } from '../../../base/protocol/topicPartition';
-import { fitLine } from '../../../base/text/fitLine';
-import { english, offeredChange } from '../../../base/text/phrase';
-import type { Partition } from '../../../sim/model/cluster';
-import { findPartition } from '../../../sim/model/findPartition';
+import { partitionText } from '../../../base/protocol/topicPartition';
+import { offeredChange } from '../../../base/text/phrase';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
-import { isInternalTopic } from '../../../sim/model/topicNames';
 import { partitionAtRisk } from '../../common/command/cluster/lossRisk';
 import { lossWarning } from '../../common/command/hints/lossWarning';
-import type { Canvas } from '../../common/command/printing/canvas';
-import { partitionDrawing } from '../../common/command/printing/partitionDrawing';
+import { type Drawing, drawings } from './drawings';
 import type { Finding } from './finding';
 import { clockFindings, eventFindings } from './happenings';
-import { isRepair, leftoverFindings, preferredLeaderFindings } from './leftovers';
-import { lossesBeyond, lossFindings } from './losses';
+import { leaderSummary, preferredLeaderFindings } from './leaders';
+import { isRepair, leftoverFindings } from './leftovers';
+import { meanwhileFindings } from './meanwhile';
 import { controllerFindings, nodeFindings } from './nodes';
-import { countOf, hasChanged, type PartitionGroup, partitionChanges } from './partitionChanges';
+import { isCounted, partitionChanges } from './partitionChanges';
 import { type PartitionFinding, partitionFindings } from './partitions';
 import { pendingFindings } from './pending';
+import { findingLines, type ReportCanvas, reportSize } from './reportCanvas';
+import { settingFindings } from './settings';
 import type { ClusterState } from './states';
 
-const maxRows = 10;
-const maxColumns = 80;
-const maxDrawnPartitions = 2;
+/** Two states of a cluster, and the findings about the records that were lost between them. */
+interface Difference {
+  readonly before: ClusterState;
+  readonly after: ClusterState;
+  readonly losses: readonly Finding[];
+}
 
 /** Findings that stay or go together. */
 type Block = readonly PartitionFinding[];
+
+const single = (findings: readonly PartitionFinding[]): readonly Block[] => findings.map((each) => [each]);
+const isBad = ([finding]: Block): boolean => finding?.tone === 'bad';
+
+const moreFinding: Finding = { text: ['More has changed: {0}', 'kafka-lab events'], tone: 'faint' };
+const listingFinding: Finding = { text: ['List the partitions: {0}', 'kafka-lab status --all'], tone: 'faint' };
 
 /**
  * The lines that say how two states of a cluster differ. `view` shows the later one. The report knows no command, so a
  * new command gets it too.
  */
-export function reportLines(
-  view: StoredCluster,
-  before: ClusterState,
-  after: ClusterState,
-  canvas: Canvas,
-): readonly string[] {
+export function reportLines(view: StoredCluster, difference: Difference, canvas: ReportCanvas): readonly string[] {
+  const { before, after } = difference;
   const hasSamePartitions = before.topics === after.topics;
-  const hasSameHistory = before.lastRecord === after.lastRecord;
-  const showsLeftovers = hasSameHistory || isRepair(before, after);
+  const showsLeftovers = before.lastRecord === after.lastRecord || isRepair(before, after);
   // Reading 100,000 partitions takes longer than a command that changes none.
-  const changes = partitionChanges(view, before.topics, hasSamePartitions && !showsLeftovers ? [] : after.topics);
+  const changes = partitionChanges(before.topics, hasSamePartitions && !showsLeftovers ? [] : after.topics);
 
-  const single = (findings: readonly PartitionFinding[]): readonly Block[] => findings.map((each) => [each]);
-  const losses = single(lossFindings(view, before, after));
+  const losses = single(difference.losses);
   const nodes = single(nodeFindings(view, before, after));
-  const events = single(eventFindings(view, before, canvas.translate));
+  const events = single(eventFindings(view, before, canvas));
   const controller = single(controllerFindings(view, before, after));
-  const partitions = single(partitionFindings(view, changes));
-  const isAlone = [losses, nodes, events, controller, partitions].every((blocks) => blocks.length === 0);
-  const clock = single(clockFindings(before, after, isAlone));
+  const settings = single(settingFindings(view, before));
+  const meanwhile = single(hasSamePartitions ? [] : meanwhileFindings(view, before));
+  let partitions = single(partitionFindings(view, changes));
+  const isAlone = [losses, nodes, events, controller, settings, meanwhile, partitions].flat().length === 0;
+  if (isAlone && canvas.followsTool) return [];
+  const clock = single(canvas.followsTool ? [] : clockFindings(before, after, isAlone));
   const pending = [withWarning(view, pendingFindings(view, after.clockMode))];
   const leftovers = (showsLeftovers ? leftoverFindings(view, before, changes.ofUsers) : []).map((each) =>
     withWarning(view, [each]),
   );
-  const preferred = single(preferredLeaderFindings(changes.ofUsers));
+  const preferred = single(preferredLeaderFindings(view, changes.ofUsers));
 
-  const [firstEvents, furtherEvents] = [events.slice(0, 1), events.slice(1)];
-  const outages = partitions.filter(([finding]) => finding?.tone === 'bad');
-  const kept = blocksThatFit(
-    [losses, outages, nodes, firstEvents, pending, controller, partitions, leftovers, furtherEvents, clock, preferred],
-    canvas,
-  );
-  const textOf = (...sections: readonly (readonly Block[])[]) => sections.flat().filter((block) => kept.has(block));
-  const changeFindings = textOf(losses, clock, nodes, events, controller, partitions).flat();
-  const laterLines = textOf(pending, leftovers, preferred)
-    .flat()
-    .flatMap((finding) => linesOf(finding, canvas));
-  if ([nodes, events, partitions].flat().some((block) => !kept.has(block)))
-    laterLines.push(...linesOf({ text: ['More has changed: {0}', 'kafka-lab events'], tone: 'faint' }, canvas));
+  const byImportance = (): readonly Block[] => [
+    ...new Set([
+      ...[...losses, ...[...partitions, ...settings, ...meanwhile].filter(isBad), ...nodes, ...events.slice(0, 1)],
+      ...[...pending, ...controller, ...partitions, ...settings, ...meanwhile, ...leftovers, ...events, ...clock],
+      ...preferred,
+    ]),
+  ];
+  if (rowCount(byImportance().flat(), canvas) > canvas.rows)
+    partitions = single(partitionFindings(view, changes, leaderSummary));
+  const kept = blocksThatFit(byImportance(), canvas);
+  const keptOf = (...sections: readonly (readonly Block[])[]): readonly PartitionFinding[] =>
+    sections.flat().flatMap((block) => (kept.has(block) ? block : []));
+  const changeFindings = keptOf(losses, clock, nodes, events, controller, meanwhile, settings, partitions);
+  const laterFindings = [...keptOf(pending, leftovers, preferred)];
+  const hasMore = [nodes, events, meanwhile, partitions].flat().some((block) => !kept.has(block));
+  if (hasMore) laterFindings.push(moreFinding);
 
-  const drawn = drawnPartitions(view, before, after, changes.ofUsers);
-  const newLosses = lossesBeyond(view, after, before);
-  const drawingOf = (partition: Partition): readonly string[] => {
-    // Only the first report after a loss has a row for it.
-    const lostRecords = newLosses.has(partitionText(partition)) ? 'listed' : 'struck';
-    return partitionDrawing(view, partition, { lostRecords }, { ...canvas, columns: columnsOf(canvas) });
-  };
-  const withDrawings = [...withDrawingsBelow(changeFindings, drawn, drawingOf, canvas), ...laterLines];
-  if (withDrawings.length <= maxRows) return withDrawings;
-  return [...changeFindings.flatMap((finding) => linesOf(finding, canvas)), ...laterLines];
+  const linesWith = (drawn: readonly Drawing[]): readonly string[] => [
+    ...withDrawingsBelow(changeFindings, drawn, canvas),
+    ...laterFindings.flatMap((finding) => findingLines(finding, canvas)),
+  ];
+  const drawn = [...drawings(view, difference, changes.ofUsers, canvas)];
+  while (drawn.length > 0 && linesWith(drawn).length > canvas.rows) drawn.pop();
+  const lines = linesWith(drawn);
+  const offersList = isCounted(changes.ofUsers) && partitions.some(isBad) && !hasMore && lines.length < canvas.rows;
+  return offersList ? [...lines, ...findingLines(listingFinding, canvas)] : lines;
 }
 
 /** Adds the warning that an offered command needs. */
@@ -89,61 +95,39 @@ function withWarning(view: StoredCluster, findings: readonly Finding[]): Block {
   return partition ? [...findings, { text: lossWarning(partition), tone: 'warning' }] : findings;
 }
 
-/** @param sections the most important one first */
-function blocksThatFit(sections: readonly (readonly Block[])[], canvas: Canvas): ReadonlySet<Block> {
-  const blocks = [...new Set(sections.flat())];
-  const rowsOf = (block: Block) => block.flatMap((each) => linesOf(each, { ...canvas, columns: maxColumns })).length;
-  if (blocks.reduce((sum, block) => sum + rowsOf(block), 0) <= maxRows) return new Set(blocks);
+/** A narrow window gets more rows, and not fewer facts. */
+function rowCount(findings: readonly Finding[], canvas: ReportCanvas): number {
+  return findings.flatMap((each) => findingLines(each, { ...canvas, columns: reportSize.columns })).length;
+}
+
+/** @param blocks the most important one first. It stays even in a window without room */
+function blocksThatFit(blocks: readonly Block[], canvas: ReportCanvas): ReadonlySet<Block> {
+  if (rowCount(blocks.flat(), canvas) <= canvas.rows) return new Set(blocks);
   const kept = new Set<Block>();
   // One row says that there is more.
-  let freeRows = maxRows - 1;
+  let freeRows = canvas.rows - 1;
   for (const block of blocks) {
-    if (rowsOf(block) > freeRows) continue;
-    freeRows -= rowsOf(block);
+    const rows = rowCount(block, canvas);
+    if (rows > freeRows && kept.size > 0) continue;
+    freeRows -= rows;
     kept.add(block);
   }
   return kept;
 }
 
-/** The partitions whose leader, ISR or records have changed. Empty if they are many. */
-function drawnPartitions(
-  view: StoredCluster,
-  before: ClusterState,
-  after: ClusterState,
-  groups: readonly PartitionGroup[],
-): readonly Partition[] {
-  const changed = groups.filter(hasChanged);
-  if (countOf(changed) > maxDrawnPartitions) return [];
-  const names = new Set(changed.flatMap(({ topic, numbers }) => numbers.map((number) => `${topic}-${number}`)));
-  for (const name of new Set([...before.logs.keys(), ...after.logs.keys()]))
-    if (before.logs.get(name) !== after.logs.get(name)) names.add(name);
-  const ofUsers = [...names].map((name) => parsePartitionName(name)!).filter(({ topic }) => !isInternalTopic(topic));
-  return ofUsers.length > maxDrawnPartitions ? [] : ofUsers.flatMap((name) => findPartition(view, name) ?? []);
-}
-
 /** Each drawing follows the sentence about its partition. Without one, it follows the partition's name. */
 function* withDrawingsBelow(
   findings: readonly PartitionFinding[],
-  drawn: readonly Partition[],
-  drawingOf: (partition: Partition) => readonly string[],
-  canvas: Canvas,
+  drawn: readonly Drawing[],
+  canvas: ReportCanvas,
 ): Iterable<string> {
-  const left = new Map(drawn.map((partition) => [partitionText(partition), partition]));
+  const left = new Map(drawn.map(({ name, rows }) => [name, rows]));
   for (const finding of findings) {
-    yield* linesOf(finding, canvas);
-    if (finding.partition && left.delete(partitionText(finding.partition))) yield* drawingOf(finding.partition);
+    yield* findingLines(finding, canvas);
+    const name = finding.partition ? partitionText(finding.partition) : '';
+    yield* left.get(name) ?? [];
+    left.delete(name);
   }
-  for (const [name, partition] of left) yield* [`${name}:`, ...drawingOf(partition)];
-}
-
-function columnsOf({ columns }: Canvas): number {
-  return Math.min(columns || maxColumns, maxColumns);
-}
-
-function linesOf({ text, tone, beginsWithName }: Finding, canvas: Canvas): readonly string[] {
-  const line = canvas.translate(text);
-  // A Korean sentence has no capital, and a Latin letter at its start belongs to a name.
-  const keepsCase = beginsWithName || line !== english(text);
-  const rows = fitLine(keepsCase ? line : line.charAt(0).toUpperCase() + line.slice(1), columnsOf(canvas));
-  return tone ? rows.map(canvas.paint[tone]) : rows;
+  for (const [name, rows] of left)
+    yield* [...findingLines({ text: `${name}:`, beginsWithName: true }, canvas), ...rows];
 }

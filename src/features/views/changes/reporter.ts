@@ -1,5 +1,8 @@
 import { storedWords } from '../../../base/secrets/storedWords';
+import { loadPaint } from '../../../base/text/paint';
+import { escapeControls } from '../../../base/text/visible';
 import { ClusterFileError } from '../../../host/files/fileErrors';
+import { currentCommand } from '../../../host/process/commandState';
 import type { Streams } from '../../../host/terminal/streams';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { currentPaths } from '../../../storage/locations/clusterPaths';
@@ -7,56 +10,127 @@ import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { withSession } from '../../../storage/sessions/openSessions';
 import { pathExists } from '../../../storage/store/clusterFile';
 import type { CliContext } from '../../common/command/context';
-import { isFreePlay } from '../../common/command/hints/freePlay';
-import { ignoreFailedSearch, printHintLine } from '../../common/command/hints/hint';
-import { terminalTranslator } from '../../common/command/language';
-import { terminalCanvas } from '../../common/command/printing/canvas';
+import { isFreePlay, reportSetting, showsReport } from '../../common/command/hints/freePlay';
+import { ignoreFailedSearch, printHintLine, showsHints } from '../../common/command/hints/hint';
+import { localized, userTranslator } from '../../common/command/language';
+import { freeRows } from '../../common/command/printing/scrolling';
 import { lossFindings } from './losses';
 import { reportLines } from './report';
+import { findingLines, type ReportCanvas, reportSize } from './reportCanvas';
 import { clusterStateOf, type LossState, lossStateOf } from './states';
 
 /** Prints what has changed since it was made. Call it when the command has ended. */
 export type Reporter = (hasSucceeded: boolean) => Promise<void>;
 
-/**
- * For a command of kafka-lab that changes the cluster. If its output goes elsewhere than to the terminal, it gets only
- * the note about a loss. Undefined if it gets nothing.
- */
-export function changeReporter(context: CliContext): Reporter | undefined {
-  const { streams } = context;
-  if (!streams.isTerminal(1)) return lossReporter(streams);
-  const before = isFreePlay(streams) ? peek(streams, clusterStateOf) : undefined;
+/** A command, as far as its report depends on it. */
+export interface ReportedCommand {
+  readonly streams: Streams;
+  readonly words: readonly string[];
+  /** Most commands have nothing to report, and then a tool needs no context. */
+  readonly openContext: () => Promise<CliContext>;
+}
+
+/** A tool that only reads has run on, or has waited for a broker, if it takes this long. Cluster time, ms. */
+const longRunMs = 1000;
+
+/** For a command of kafka-lab that changes the cluster. Undefined if it gets nothing. */
+export function changeReporter(command: ReportedCommand): Reporter | undefined {
+  return stateReporter(command, /* followsTool */ false, () => true);
+}
+
+/** For one of Kafka's tools. One that only reads shows the present, so it needs a report only after a wait. */
+export function toolReporter(command: ReportedCommand, mayChange: () => boolean): Reporter | undefined {
+  return stateReporter(command, /* followsTool */ true, ({ waitedMs }) => waitedMs >= longRunMs || mayChange());
+}
+
+/** For the simulated `docker`. A command that it runs, as with `docker exec`, has its own report. */
+export function dockerReporter(command: ReportedCommand): Reporter | undefined {
+  return stateReporter(command, /* followsTool */ true, ({ hasOtherActed }) => !hasOtherActed);
+}
+
+/** What happened between the start and the end of a command. */
+interface Run {
+  /** Cluster time. */
+  readonly waitedMs: number;
+  readonly hasOtherActed: boolean;
+}
+
+/** @param needsReport if not, only a loss is told */
+function stateReporter(
+  command: ReportedCommand,
+  followsTool: boolean,
+  needsReport: (run: Run) => boolean,
+): Reporter | undefined {
+  const { streams, words } = command;
+  warnOfWrongSetting();
+  if (!showsReport(streams)) return lossReporter(command);
+  const before = peek(streams, clusterStateOf);
   if (!before) return undefined;
   return async (hasSucceeded) => {
-    const canvas = await terminalCanvas(context);
+    if (followsTool && peek(streams, ({ view }) => view.past.nextOffset()) === before.nextOffset) return;
+    const context = await command.openContext();
+    const canvas = await reportCanvas(context, followsTool);
     // This read runs the timers that are due now. Otherwise the next command would, and would find another cluster.
     const lines = withOwnSession(streams, (session) =>
       session.read((view) => {
         const after = clusterStateOf(session, before);
         const isRefusal = !hasSucceeded && after.lastRecord === before.lastRecord;
-        return isRefusal || after.clusterId !== before.clusterId ? [] : reportLines(view, before, after, canvas);
+        if (isRefusal || after.clusterId !== before.clusterId) return [];
+        const hasOtherActed = followsTool && hasOtherCommandActed(view, before, words);
+        const losses = hasOtherActed ? [] : lossFindings(view, before, after);
+        return needsReport({ waitedMs: after.nowMs - before.nowMs, hasOtherActed })
+          ? reportLines(view, { before, after, losses }, canvas)
+          : losses.flatMap((each) => findingLines(each, canvas));
       }),
     );
-    for (const line of lines ?? []) context.out(line);
+    printReport(context, lines ?? []);
   };
 }
 
 /**
- * For every other command. Even one that only reads runs the timers that are due, and these can lose records.
- * @param words of a command that may run for long. It leaves a loss to the other command that has caused it
+ * For every other command. Even one that only reads runs the timers that are due, and these can lose records. It leaves
+ * a loss to the other command that has caused it.
  */
-export function lossReporter(streams: Streams, words?: readonly string[]): Reporter | undefined {
-  const before = isFreePlay(streams) ? peek(streams, lossStateOf) : undefined;
+export function lossReporter({ streams, words, openContext }: ReportedCommand): Reporter | undefined {
+  const isWanted = (showsHints(streams) && isFreePlay(streams)) || showsReport(streams);
+  const before = isWanted ? peek(streams, lossStateOf) : undefined;
   if (!before) return undefined;
   return async () => {
     const findings = peek(streams, (session) => {
       const { view } = session;
       if (view.past.nextOffset() === before.nextOffset || view.clusterId !== before.clusterId) return [];
       const losses = lossFindings(view, before, lossStateOf(session)).filter(({ tone }) => tone === 'bad');
-      return losses.length > 0 && words && hasOtherCommandActed(view, before, words) ? [] : losses;
+      return losses.length > 0 && hasOtherCommandActed(view, before, words) ? [] : losses;
     });
-    for (const { text } of findings ?? []) printHintLine(streams, terminalTranslator(streams)(text));
+    for (const finding of findings ?? []) {
+      const context = await openContext();
+      if (reportSetting() !== 'always') printHintLine(streams, localized(context, finding.text));
+      else printReport(context, findingLines(finding, await reportCanvas(context, /* followsTool */ true)));
+    }
   };
+}
+
+function warnOfWrongSetting(): void {
+  const setting = reportSetting();
+  if (!['', 'always', 'never'].includes(setting))
+    currentCommand().warn?.(["KAFKA_LAB_REPORT must be always or never, not '{0}'. It is ignored.", setting]);
+}
+
+/** A report that the user has asked for does not depend on the window. */
+async function reportCanvas(context: CliContext, followsTool: boolean): Promise<ReportCanvas> {
+  const { columns, rows } = reportSize;
+  const fitsWindow = reportSetting() !== 'always';
+  return {
+    paint: await loadPaint(context.errorColour),
+    translate: userTranslator(context),
+    columns: fitsWindow ? Math.min(context.columns ?? columns, columns) : columns,
+    rows: fitsWindow ? Math.min(freeRows(context), rows) : rows,
+    followsTool,
+  };
+}
+
+function printReport({ streams: { output }, errorColour }: CliContext, lines: readonly string[]): void {
+  for (const line of lines) output.write(2, `${errorColour?.forTerminal(line) ?? escapeControls(line)}\n`);
 }
 
 function hasOtherCommandActed(view: StoredCluster, before: LossState, words: readonly string[]): boolean {

@@ -1,9 +1,10 @@
 import type { ClusterNode } from '../../../sim/model/cluster';
 import type { LossesByEpoch } from '../../../sim/model/lossesByEpoch';
 import type { RecordType } from '../../../sim/model/records';
-import type { StoredCluster, TopicOutline } from '../../../sim/model/storedCluster';
+import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClockMode } from '../../../storage/sessions/clock';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
+import { type TopicState, topicStateOf } from './partitionChanges';
 
 /** The records of further partitions are not compared, so the report does not draw them for a write. */
 const maxComparedLogs = 500;
@@ -27,7 +28,7 @@ export interface ClusterState extends LossState {
   /** Undefined if no controller can decide. */
   readonly controllerId: number | undefined;
   readonly faultCount: number;
-  readonly topics: readonly TopicOutline[];
+  readonly topics: readonly TopicState[];
   readonly logs: ReadonlyMap<string, string>;
 }
 
@@ -52,7 +53,10 @@ export function clusterStateOf(session: ClusterSession, before?: ClusterState): 
     nodes: view.nodes(),
     controllerId: view.controller.isAvailable(view) ? view.activeController().id : undefined,
     faultCount: view.faults().length,
-    topics: before && hasSamePartitions(view, before) ? before.topics : view.topicOutlines(),
+    topics:
+      before && hasSamePartitions(view, before)
+        ? before.topics
+        : view.topicOutlines().map((each) => topicStateOf(view, each)),
     logs: view.logOutlines(maxComparedLogs),
   };
 }
@@ -62,7 +66,12 @@ export function hasContinued(view: StoredCluster, { nextOffset, lastRecord }: Lo
   return recordText(view, nextOffset - 1) === lastRecord;
 }
 
-const partitionRecordTypes: readonly RecordType[] = ['PartitionChangeRecord', 'PartitionRecord', 'RemoveTopicRecord'];
+const partitionRecordTypes: readonly RecordType[] = [
+  'PartitionChangeRecord',
+  'PartitionRecord',
+  'RemoveTopicRecord',
+  'ConfigRecord',
+];
 
 function hasSamePartitions(view: StoredCluster, before: LossState): boolean {
   const hasNone = (type: RecordType): boolean => {

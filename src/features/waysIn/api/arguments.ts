@@ -65,6 +65,7 @@ export const clusterOptionTypes: OptionTypes<ClusterOptions> = {
   anonymous: flag,
   language,
   throwOnFailure: flag,
+  report: flag,
 };
 
 /** The options of `run`. */
@@ -111,6 +112,7 @@ export function checkOptions(method: string, options: unknown, types: Readonly<R
 export function initArguments({
   language: _language,
   throwOnFailure: _throws,
+  report: _report,
   ...options
 }: ClusterOptions): readonly string[] {
   const words = ['init'];

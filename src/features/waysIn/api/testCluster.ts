@@ -64,7 +64,13 @@ export interface Api {
 export function createTestCluster(support: Support, options: ClusterOptions, warn: Warn): Promise<ClusterMethods> {
   return withTranslatedErrors(options?.language, async () => {
     checkOptions('createCluster', options, clusterOptionTypes);
-    const cluster = new TestCluster(support, options.language, options.throwOnFailure ?? false, warn);
+    const cluster = new TestCluster(
+      support,
+      options.language,
+      options.throwOnFailure ?? false,
+      options.report ?? false,
+      warn,
+    );
     const { stderr, exitCode } = await cluster.run(['kafka-lab', ...initArguments(options)], { throwOnFailure: false });
     if (exitCode !== 0) {
       await cluster.close();
@@ -99,6 +105,7 @@ class TestCluster implements ClusterMethods {
     private readonly support: Support,
     private readonly language: Language | undefined,
     private readonly throwOnFailure: boolean,
+    private readonly hasReport: boolean,
     private readonly warn: Warn,
   ) {
     this.keptFile.keep();
@@ -122,7 +129,8 @@ class TestCluster implements ClusterMethods {
     const result = await withTranslatedErrors(language, () => {
       checkScript(script);
       checkOptions('shell', options, shellOptionTypes);
-      const [text, given] = [scriptText(script), { ...options, ...(language && { language }) }];
+      const env = { ...this.reportVariables(), ...options.env };
+      const [text, given] = [scriptText(script), { ...options, env, ...(language && { language }) }];
       return this.enqueue(() => this.shellNow(text, given));
     });
     if (result.exitCode !== 0 && (options.throwOnFailure ?? this.throwOnFailure))
@@ -136,6 +144,7 @@ class TestCluster implements ClusterMethods {
       const variables = {
         KAFKA_LAB_HOME: join(this.folder, homeFolderName),
         KAFKA_LAB_FROM: '',
+        ...this.reportVariables(),
         // A locale would also change the script's other commands.
         KAFKA_LAB_TEST_LANGUAGE: this.language ?? 'en',
       };
@@ -250,7 +259,12 @@ class TestCluster implements ClusterMethods {
       KAFKA_LAB_FROM: from,
       ...this.ownVariables,
     };
-    return innerCommandState({ folder: place.folder, environment, ownsProcess: false });
+    const state = innerCommandState({ folder: place.folder, environment, ownsProcess: false });
+    return { ...state, environment: { ...state.environment, ...this.reportVariables() } };
+  }
+
+  private reportVariables(): Readonly<Record<string, string>> {
+    return this.hasReport ? { KAFKA_LAB_REPORT: 'always' } : {};
   }
 }
 

@@ -50,6 +50,8 @@ export interface ClusterOptions {
   readonly language?: Language;
   /** `run` throws a `CommandError` if a command's exit code is not 0. Default: false. */
   readonly throwOnFailure?: boolean;
+  /** The `stderr` of each command ends with the report of what it has changed. Default: false. */
+  readonly report?: boolean;
 }
 
 export interface RunOptions {

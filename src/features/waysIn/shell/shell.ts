@@ -9,7 +9,6 @@ import { currentActivity } from '../../common/activity/current';
 import type { PromptGuide } from '../../common/activity/promptGuide';
 import { fileBytes } from '../../common/command/arguments/fileBytes';
 import { type CliContext, CliExit } from '../../common/command/context';
-import { inScriptVariable } from '../../common/command/hints/freePlay';
 import { printHintLine, showsHints } from '../../common/command/hints/hint';
 import { printOtherFolders } from '../../common/command/hints/noCluster';
 import { canOfferShell } from '../../common/command/hints/shellOffer';
@@ -111,16 +110,8 @@ async function runScript(context: CliContext, input: Uint8Array, file?: ScriptFi
   // A script may wait for ever, so the hint comes first.
   hintAtServe(context, text);
   hintAtMissingPrograms(context, text);
-  const { environment } = currentCommand();
-  const outerValue = environment[inScriptVariable];
-  // A variable also reaches the tools that run as processes of their own.
-  if (showsHints(context.streams)) Object.assign(environment, { [inScriptVariable]: '1' });
-  try {
-    const exitCode = await currentHost().shell.runScript({ bytes, isConverted, file }, shellTools(context));
-    if (exitCode !== 0) throw new CliExit(exitCode);
-  } finally {
-    if (outerValue === undefined) Reflect.deleteProperty(environment, inScriptVariable);
-  }
+  const exitCode = await currentHost().shell.runScript({ bytes, isConverted, file }, shellTools(context));
+  if (exitCode !== 0) throw new CliExit(exitCode);
 }
 
 /** The exit code does not show a missing program, because a pipe such as `jps | wc -l` succeeds. */

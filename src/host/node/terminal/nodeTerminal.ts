@@ -1,3 +1,4 @@
+import { supportsColor, supportsColorStderr } from 'chalk';
 import type { Terminal, TerminalQuestion } from '../../interfaces/terminal';
 import { wrappedQuestion } from '../../terminal/wrappedQuestion';
 import { pagerFor } from './pager';
@@ -27,6 +28,9 @@ export const nodeTerminal: Terminal = {
   },
   get rows() {
     return (isTerminal(1) && process.stdout.rows) || undefined;
+  },
+  get hasColours() {
+    return (isTerminal(1) ? supportsColor : supportsColorStderr) !== false;
   },
   endsInputWithCtrlZ: isWindows,
   readLine: (prompt, meanwhile) => {

@@ -44,6 +44,8 @@ export const kraftPartitions: PartitionControl = {
     });
   },
 
+  brokersToBalance: (view) => new Set(view.nodes().map(({ id }) => id)),
+
   // The time of the first leader imbalance check. Up to Kafka 3.9 the timer starts with the imbalance. In later
   // releases it starts with the controller's election.
   firstBalanceMs(view, intervalMs) {

@@ -3,7 +3,7 @@ import { scalaMutableOrder } from '../../../base/jvm/scalaOrder';
 import { failure } from '../../../base/protocol/errors';
 import { isBeingReassigned, type Partition } from '../../model/cluster';
 import { controllerSetting } from '../../model/effectiveConfig';
-import type { PartitionControl } from '../../model/turn';
+import type { ClusterView, PartitionControl } from '../../model/turn';
 import { readZnode } from '../../model/znodeUse';
 import { isElectionNeeded } from '../../rules/election';
 import { changeByZooKeeperLeader } from '../../rules/partitionChange';
@@ -57,24 +57,11 @@ export const zooKeeperPartitions: PartitionControl = {
   },
 
   balanceLeaders(turn) {
-    if (turn.profile.reassignmentStopsRebalance && hasReassignment(turn)) return;
     const stateWriter = partitionWriter(turn);
-    const maxImbalanceRatio = controllerSetting(turn, 'leader.imbalance.per.broker.percentage') / 100;
-    const byPreferredLeader = new Map<number, { total: number; ledByOthers: Partition[] }>();
-    for (const topic of turn.topics()) {
-      if (topic.deleting) continue;
-      for (const partition of turn.partitions(topic)) {
-        const broker = partition.replicas[0]!;
-        const stats = byPreferredLeader.get(broker) ?? { total: 0, ledByOthers: [] };
-        stats.total++;
-        if (partition.leader !== broker) stats.ledByOthers.push(partition);
-        byPreferredLeader.set(broker, stats);
-      }
-    }
-    for (const { total, ledByOthers } of byPreferredLeader.values()) {
-      if (ledByOthers.length / total > maxImbalanceRatio) ledByOthers.forEach(stateWriter.electPreferred);
-    }
+    for (const partitions of imbalances(turn).values()) partitions.forEach(stateWriter.electPreferred);
   },
+
+  brokersToBalance: (view) => new Set(imbalances(view).keys()),
 
   firstBalanceMs: (view) => view.activeController().sinceMs + firstBalanceDelayMs,
 
@@ -113,3 +100,24 @@ export const zooKeeperPartitions: PartitionControl = {
     return problem;
   },
 };
+
+/** For each broker that has lost too many of its preferred partitions, those that others lead. */
+function imbalances(view: ClusterView): ReadonlyMap<number, readonly Partition[]> {
+  if (view.profile.reassignmentStopsRebalance && hasReassignment(view)) return new Map();
+  const maxImbalanceRatio = controllerSetting(view, 'leader.imbalance.per.broker.percentage') / 100;
+  const byPreferredLeader = new Map<number, { total: number; ledByOthers: Partition[] }>();
+  for (const topic of view.topics()) {
+    if (topic.deleting) continue;
+    for (const partition of view.partitions(topic)) {
+      const broker = partition.replicas[0]!;
+      const stats = byPreferredLeader.get(broker) ?? { total: 0, ledByOthers: [] };
+      stats.total++;
+      if (partition.leader !== broker) stats.ledByOthers.push(partition);
+      byPreferredLeader.set(broker, stats);
+    }
+  }
+  const result = new Map<number, readonly Partition[]>();
+  for (const [broker, { total, ledByOthers }] of byPreferredLeader)
+    if (ledByOthers.length / total > maxImbalanceRatio) result.set(broker, ledByOthers);
+  return result;
+}

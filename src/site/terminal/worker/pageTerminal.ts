@@ -16,11 +16,16 @@ const endingKeys: ReadonlySet<string> = new Set(['q', 'escape', 'ctrl-d']);
 /** The host's terminal for the processes of one terminal in the page. */
 export class PageTerminal implements Terminal {
   readonly hasGuide = true;
+  readonly hasColours = true;
 
   constructor(private readonly link: PageLink) {}
 
   get columns(): number {
     return this.link.settings.columns;
+  }
+
+  get rows(): number {
+    return this.link.settings.rows;
   }
 
   async readLine(prompt: string, meanwhile?: RepeatedWork): Promise<string | undefined> {

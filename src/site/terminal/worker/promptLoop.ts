@@ -1,6 +1,6 @@
 import { translatorFor } from '../../../base/text/language';
 import { cliContext, runAsProgram } from '../../../entry/commands';
-import { inScriptVariable } from '../../../features/common/command/hints/freePlay';
+import { inStoryVariable } from '../../../features/common/command/hints/freePlay';
 import { phraseInLesson } from '../../../features/common/command/hints/labAdvice';
 import { shellClocks } from '../../../features/common/command/scripts/shellClock';
 import { shellDisks } from '../../../features/common/command/scripts/shellDisks';
@@ -132,11 +132,10 @@ export class PromptLoop {
       await this.followActivity(streams);
       this.coach.beforeLine(await cliContext([], streams, []));
       const timer = setTimeout(() => link.send({ type: 'commandWaits' }), longCommandMs);
-      // As a script, it gets no report of each change.
-      if (isStoryLine(line)) session.exportVariable(inScriptVariable, '1');
+      if (isStoryLine(line)) session.exportVariable(inStoryVariable, '1');
       await session.run(line, streams).finally(() => {
         clearTimeout(timer);
-        if (isStoryLine(line)) session.exportVariable(inScriptVariable, '');
+        if (isStoryLine(line)) session.exportVariable(inStoryVariable, '');
       });
       if (session.exitCode === notFoundExitCode) await this.printAdvice(line, streams);
       return true;

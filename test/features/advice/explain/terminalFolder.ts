@@ -9,7 +9,10 @@ import { capturingStreams } from '../../../../src/host/terminal/streams';
 /** The count of folded warnings is no hint. */
 const foldNote = /repeated warnings left out|반복되는 경고/;
 
-/** A folder for one test, whose commands have a terminal at standard error. Ctrl-C ends their first wait. */
+/**
+ * A folder for one test, whose commands have a terminal at standard error. Ctrl-C ends their first wait.
+ * They print only hints there, unless `variables` has another KAFKA_LAB_REPORT.
+ */
 export function terminalFolder() {
   const folder = mkdtempSync(join(tmpdir(), 'kafka-lab-terminal-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
@@ -35,9 +38,10 @@ export function terminalFolder() {
       printed[stream] += text;
       onText?.(text);
     });
-    const environment = { HOME: folder, KAFKA_LAB_DEBUG: '1', ...variables };
+    const environment = { HOME: folder, KAFKA_LAB_DEBUG: '1', KAFKA_LAB_REPORT: 'never', ...variables };
     const state = {
       ...innerCommandState({ folder, environment, ownsProcess: false }),
+      environment,
       sleep: async (ms: number) => (ms > 0 ? 130 : undefined),
     };
     const terminal = isTerminal && { isTerminal: (stream) => stream === 2 || (stream === 1 && showsOutput) };

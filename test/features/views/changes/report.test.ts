@@ -1,5 +1,6 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { displayWidth } from '../../../../src/base/text/columns';
+import { currentHost } from '../../../../src/host/host';
 import { terminalFolder } from '../../advice/explain/terminalFolder';
 
 const server = '--bootstrap-server localhost:9094';
@@ -16,15 +17,20 @@ async function cluster({ init = '', topic = '--replica-assignment 1:2:3' } = {})
     folder.run(typeof line === 'string' && !line.startsWith('kafka-') ? `kafka-lab ${line}` : line, {
       showsOutput: true,
       shownColumns: 80,
-      variables: { NO_COLOR: '1', ...variables },
+      variables: { NO_COLOR: '1', KAFKA_LAB_REPORT: '', ...variables },
       ...more,
     });
   const show = async (line, options = {}) => {
     const { out, err, exitCode } = await type(line, options);
     expect(exitCode, err).toBe(0);
-    return out;
+    return out + err;
   };
   return { ...folder, piped, type, show };
+}
+
+function useWindow(rowCount) {
+  const rows = vi.spyOn(currentHost().terminal, 'rows', 'get').mockReturnValue(rowCount);
+  onTestFinished(() => rows.mockRestore());
 }
 
 const lines = (...rows) => `${rows.join('\n')}\n`;
@@ -68,23 +74,196 @@ test('many partitions are counted, the worst first', async () => {
   });
   await piped('broker stop 1');
   const rows = (await show('broker stop 2')).trimEnd().split('\n');
-  expect(rows.map((row) => row.replace(/\d+/g, 'N').replace(/, such as.*/, ''))).toEqual([
+  expect(rows.map((row) => row.replace(/\d+/g, 'N').replace(/, such as.*|(?<=: orders-N),.*/, ''))).toEqual([
     'Broker N has stopped. Connect to localhost:N.',
     'Without a leader: N partitions',
     'Refusing writes with acks=all: N partitions',
-    'With a new leader: N partitions',
+    'Leader N -> N: orders-N',
     'Under-replicated: N of N partitions.',
+    'orders-N:',
+    '    broker N  stopped',
+    '    broker N  stopped',
     'List the partitions: kafka-lab status --all',
   ]);
 });
 
+describe('the leaders', () => {
+  const topic = '--replica-assignment 1:2:3,2:3:1,3:1:2,2:1:3,2:1:3';
+
+  test('are listed, and the drawing shows a partition with a new leader and with records', async () => {
+    const { piped, show } = await cluster({ topic });
+    await piped('produce orders other --partition 0', 'produce orders paid --partition 4');
+    expect(await show('broker stop 2')).toBe(
+      lines(
+        'Broker 2 has stopped. Connect to localhost:9092 or localhost:9094.',
+        'Leader 2 -> 1: orders-3, orders-4.',
+        'Leader 2 -> 3: orders-1.',
+        'Under-replicated: 5 of 5 partitions.',
+        'orders-4:',
+        '    broker 2  stopped  [paid]',
+        '    broker 1  leader   [paid]',
+        '    broker 3  in sync  [paid]',
+      ),
+    );
+  });
+
+  test('are counted if the list does not fit', async () => {
+    const { show } = await cluster({ init: '--brokers 12', topic: '--partitions 300 --replication-factor 3' });
+    expect(await show('broker stop 1 2')).toMatch(/^With a new leader: 50 partitions, such as orders-\d+\.$/m);
+  });
+
+  test.each(['4.3-kraft', '2.8-zk'])('return on %s at the told time, or with the offered command', async (profile) => {
+    const { piped, show, data } = await cluster({ init: `--profile ${profile}`, topic });
+    const displaced = async () => (await data('kafka-lab status')).problems.notPreferred;
+    await piped('broker stop 2', 'clock advance 1m');
+    const [, seconds, command] = /takes over 3 partitions in (\S+) s\. To do it now:\n(.*)/s.exec(
+      await show('broker start 2'),
+    )!;
+    await piped(command.replace('\\\n', '').trim());
+    expect(await displaced()).toBe(0);
+    await piped('undo', `clock advance ${1000 * Number(seconds) - 100}ms`);
+    expect(await displaced()).toBe(3);
+    await piped('clock advance 100ms');
+    expect(await displaced()).toBe(0);
+  });
+
+  test.each([
+    '--broker-config auto.leader.rebalance.enable=false',
+    '--profile 2.8-zk --broker-config leader.imbalance.per.broker.percentage=100',
+  ])('get no time of return with %s', async (init) => {
+    const { piped, show } = await cluster({ init });
+    await piped('broker stop 1');
+    expect(await show('broker start 1')).toContain('The preferred leader does not lead orders-0 yet. To elect it:');
+  });
+});
+
+test.each(['4.3-kraft', '2.8-zk'])('a restart on %s tells the outage that has passed', async (profile) => {
+  const { piped, show } = await cluster({ init: `--profile ${profile}` });
+  expect(await show('broker restart 2')).toMatch(/^Meanwhile under-replicated for \S+ s: orders-0\.$/m);
+  await piped(
+    `kafka-topics ${server} --create --topic solo --replica-assignment 2`,
+    `kafka-topics ${server} --create --topic strict --replica-assignment 1:2:3,3:2:1 --config min.insync.replicas=3`,
+  );
+  const report = await show('broker restart 2');
+  expect(report.match(/^Meanwhile.*/gm)!.map((row) => row.replace(/\S+ s:/, 'N s:'))).toEqual([
+    'Meanwhile without a leader for N s: solo-0.',
+    'Meanwhile refusing acks=all for N s: 2 partitions, such as strict-0.',
+  ]);
+  expect(await show('broker stop 2')).not.toContain('Meanwhile');
+  expect(await show('broker start 2')).not.toContain('Meanwhile');
+});
+
+describe("one of Kafka's tools", () => {
+  const alter = (setting) => `kafka-configs ${server} --alter --topic orders --add-config ${setting}`;
+
+  test('gets no report if its text says all', async () => {
+    const { piped, type } = await cluster();
+    await piped('produce orders paid', 'broker stop 2');
+    for (const line of [
+      `kafka-topics ${server} --create --topic new --replica-assignment 1 --config max.message.bytes=1`,
+      `kafka-topics ${server} --alter --topic new --partitions 2`,
+      `kafka-topics ${server} --describe`,
+      `kafka-console-producer ${server} --topic orders`,
+      alter('retention.ms=86400000'),
+      alter('min.insync.replicas=2'),
+    ])
+      expect(await type(line, { input: 'shipped\n' }), line).toMatchObject({ exitCode: 0, hints: [] });
+  });
+
+  test('is followed by the writes that a setting stops or allows', async () => {
+    const { piped, type } = await cluster();
+    await piped('broker stop 2');
+    expect((await type(alter('min.insync.replicas=3'))).err).toBe(
+      lines(
+        'kafka-lab: orders-0: 2 of 3 replicas are in sync.',
+        '  Writes with acks=all fail: they need 3.',
+        '    broker 1  leader',
+        '    broker 2  stopped',
+        '    broker 3  in sync',
+      ),
+    );
+    expect((await type(alter('min.insync.replicas=2'))).err).toContain('Writes with acks=all work again.');
+    expect((await type(alter('max.message.bytes=10'))).err).toContain('kafka-lab: Refusing all writes');
+  });
+
+  test('is followed by the time at which a shorter retention deletes records', async () => {
+    const { piped, type, show } = await cluster();
+    await piped('produce orders paid', 'clock advance 1m');
+    const [, seconds] = /In (\S+) s, retention begins .* of orders-0/.exec(
+      (await type(alter('retention.ms=1000'))).err,
+    )!;
+    expect(await show(`clock advance ${Number(seconds) - 1}s`)).toContain('Nothing else has changed');
+    expect(await show('clock advance 1s')).toMatch(/^orders-0: .*delete/m);
+  });
+
+  test('reports at its end what has happened while it ran', async () => {
+    const { piped, type } = await cluster();
+    await piped('broker kill 1 --after 2s');
+    const { err } = await type(`kafka-console-consumer ${server} --topic orders --partition 0 --timeout-ms 20000`);
+    expect(err).toMatch(/0 messages\n.*kafka-lab: Broker 1 has crashed.*kafka-lab: orders-0: broker 2 leads now/s);
+  });
+});
+
+describe('KAFKA_LAB_REPORT', () => {
+  const set = (value, more = {}) => ({ variables: { KAFKA_LAB_REPORT: value }, ...more });
+  const noTerminal = { isTerminal: false, shownColumns: undefined };
+
+  test('always gives a pipe and a narrow terminal the report of a terminal with 80 columns', async () => {
+    const { piped, type } = await cluster();
+    const reports = [];
+    for (const options of [{}, set('always', noTerminal), set('always', { shownColumns: 40 })]) {
+      const { out, err } = await type('broker stop 1', options);
+      reports.push({ out, err });
+      await piped('undo');
+    }
+    expect(reports[0]).toEqual({ out: '', err: expect.stringContaining('broker 2 leads now') });
+    expect(reports).toEqual([reports[0], reports[0], reports[0]]);
+  });
+
+  test('never leaves the hints', async () => {
+    const { piped, type } = await cluster();
+    expect((await type(beforeLoss[0], set('never'))).err).toBe('');
+    await piped(...beforeLoss.slice(1));
+    expect((await type(election, set('never', { shownColumns: undefined }))).err).toBe(
+      'kafka-lab: 2 acknowledged records of orders-0 are lost. Take it back: kafka-lab undo\n',
+    );
+  });
+
+  test('names a wrong value', async () => {
+    const { type } = await cluster();
+    expect(await type('broker stop 1', set('1', noTerminal))).toMatchObject({
+      exitCode: 0,
+      err: "KAFKA_LAB_REPORT must be always or never, not '1'. It is ignored.\n",
+    });
+  });
+
+  test('always reaches neither a lab nor its samples', async () => {
+    const { piped, type, write } = await cluster();
+    write('own.md', '# Own', '', '```console', '$ kafka-lab init --seed 7 --quiet', '$ kafka-lab broker stop 1', '```');
+    expect(await type('lab run own.md --yes', set('always', noTerminal))).toMatchObject({ exitCode: 0, err: '' });
+    await piped('lab start 2');
+    expect((await type('broker stop 1', set('always'))).err).toBe('');
+  });
+});
+
+test('a window of ten rows keeps the command and the first line of its report', async () => {
+  const { piped, show } = await cluster({ init: '--brokers 5', topic: '--partitions 60 --replication-factor 3' });
+  useWindow(10);
+  await piped('produce orders paid');
+  for (const line of ['broker stop 1', 'broker stop 2 3', 'broker start --all'])
+    expect((await show(line)).trimEnd().split('\n').length).toBeLessThanOrEqual(8);
+});
+
 describe('a loss', () => {
-  test("follows Kafka's text as a hint, and only once", async () => {
+  test("follows Kafka's text, with the new leader, and only once", async () => {
     const { piped, type, show } = await cluster();
     await piped(...beforeLoss);
     const { out, hints, exitCode } = await type(election, { shownColumns: undefined });
     expect([exitCode, out]).toEqual([0, 'Successfully completed leader election (UNCLEAN) for partitions orders-0\n']);
-    expect(hints).toEqual(['kafka-lab: 2 acknowledged records of orders-0 are lost. Take it back: kafka-lab undo']);
+    expect(hints.slice(0, 2)).toEqual([
+      'kafka-lab: 2 acknowledged records of orders-0 are lost.',
+      'kafka-lab: orders-0: broker 3 leads now. 1 of 3 replicas is in sync.',
+    ]);
     expect(await show('broker start 1')).not.toContain('lost');
     expect(await show('undo 2')).toContain('No longer lost: 2 records of orders-0.');
   });
@@ -113,9 +292,9 @@ describe('a loss', () => {
   test('is told by a command whose output goes into a file', async () => {
     const { piped, type } = await cluster({ topic: '--replica-assignment 1' });
     await piped('produce orders paid', 'broker stop 1');
-    const { out, hints, exitCode } = await type('fault lose-disk 1', { showsOutput: false, shownColumns: undefined });
+    const { out, err, exitCode } = await type('fault lose-disk 1', { showsOutput: false, shownColumns: undefined });
     expect([exitCode, out]).toEqual([0, '']);
-    expect(hints).toEqual(['kafka-lab: 1 acknowledged record of orders-0 is lost. Take it back: kafka-lab undo']);
+    expect(err).toMatch(/^1 acknowledged record of orders-0 is lost. Take it back: kafka-lab undo\n/);
   });
 });
 
@@ -123,7 +302,7 @@ test('a pipe, KAFKA_LAB_NO_HINTS, a refused command and a lab get no report', as
   const { show, type, piped } = await cluster();
   expect(await type('broker stop 1', { isTerminal: false })).toMatchObject({ out: '', err: '', exitCode: 0 });
   expect(await show('broker start 1', { variables: { KAFKA_LAB_NO_HINTS: '1' } })).toBe('');
-  expect(await type('broker stop 9')).toMatchObject({ out: '', exitCode: 1 });
+  expect(await type('broker stop 9')).toMatchObject({ out: '', err: expect.stringMatching(/^.*\n$/), exitCode: 1 });
   await piped('lab start 2');
   expect(await show('broker stop 1')).toBe('');
 });

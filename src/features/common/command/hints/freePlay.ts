@@ -4,15 +4,28 @@ import { isReplayed } from '../../../../storage/sessions/openSessions';
 import { currentActivity } from '../../activity/current';
 import { showsHints } from './hint';
 
-/** `kafka-lab shell FILE` and the page's story set this variable for their commands. */
-export const inScriptVariable = 'KAFKA_LAB_IN_SCRIPT';
+/** The page's story sets this variable for its commands, because it tells their effects itself. */
+export const inStoryVariable = 'KAFKA_LAB_IN_STORY';
 
-/**
- * Whether a user types commands for their own cluster on a terminal. Only then may a command say what it has changed.
- * In a lesson, that would give away an answer or a hidden cause.
- */
+/** Whether the user works on their own cluster. In a lesson, a report would give away an answer or a hidden cause. */
 export function isFreePlay(streams: Streams): boolean {
-  if (!showsHints(streams) || isReplayed() || currentCommand().environment[inScriptVariable]) return false;
+  if (streams.hidesHints || isReplayed() || currentCommand().environment[inStoryVariable]) return false;
   const activity = currentActivity();
   return activity.clusterId === undefined && !activity.hidesCauses && !activity.assessment?.();
+}
+
+/** 'always' or 'never', unless the user has mistyped it. Empty leaves the decision to the terminal. */
+export function reportSetting(): string {
+  return currentCommand().environment.KAFKA_LAB_REPORT ?? '';
+}
+
+/** Whether a command may print anything about its changes. If not, it need not load the code for that. */
+export function mayReport(streams: Streams): boolean {
+  return showsHints(streams) || !['', 'never'].includes(reportSetting());
+}
+
+/** Whether standard error gets the report of a change. */
+export function showsReport(streams: Streams): boolean {
+  const setting = reportSetting();
+  return (setting === 'always' || (setting !== 'never' && showsHints(streams))) && isFreePlay(streams);
 }
