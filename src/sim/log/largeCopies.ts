@@ -26,6 +26,13 @@ export function beginLargeCopies(turn: Turn, partitions: Iterable<Partition>, ca
   }
 }
 
+/** Whether a broker that has not joined yet will need time to copy what it has missed. */
+export function lacksMuch(view: ClusterView, id: number): boolean {
+  if (copyRateOf(view) === undefined) return false;
+  const behind = view.partitionsWithLogsOn(id).filter(({ isr }) => !isr.includes(id));
+  return behind.reduce((sum, partition) => sum + missingBytes(view, partition, id), 0) > instantBytes;
+}
+
 /** For each broker that is not copying yet. It stops counting above `instantBytes`, and leaves out slower throttles. */
 function lackedBytes(view: ClusterView, partitions: Iterable<Partition>, rate: number): ReadonlyMap<number, number> {
   const sums = new Map<number, number>();

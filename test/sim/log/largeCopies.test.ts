@@ -1,3 +1,5 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { catchingUpUntilMs } from '../../../src/sim/model/catchUp';
 import { copyRateMeta, copyRateOf } from '../../../src/sim/model/copyRate';
@@ -134,6 +136,22 @@ test('a rolling restart and settle wait for the copy', async () => {
   const lab = await cluster('2:1:3', slowRate, 'kafka-lab broker stop 1', write(20));
   await lab.withCopy((copy) => copy.ok('kafka-lab broker restart 1 3', 'kafka-lab assert pay-0␠isr␠1,2,3'));
   await lab.ok('kafka-lab broker start 1', 'kafka-lab settle', 'kafka-lab assert pay-0␠isr␠1,2,3');
+});
+
+test('status names the rest of a copy', async () => {
+  const lab = await afterMissing('2:1', slowRate, write(4));
+  expect(await lab.outputOf('kafka-lab status')).toContain('Broker 1 is catching up. It needs at least 4');
+});
+
+test.each([
+  ['', 6000],
+  [' --throttle 50000000', 6000],
+  [' --throttle 500000', 10_486],
+])('rehearse reassign%s calculates %i ms', async (throttle, durationMs) => {
+  const lab = await cluster('2', slowRate, write(6));
+  writeFileSync(join(lab.home, 'plan.json'), plan);
+  const rehearse = `kafka-lab rehearse reassign ${join(lab.home, 'plan.json')} --format json${throttle}`;
+  expect(JSON.parse(await lab.outputOf(rehearse)).data).toMatchObject({ durationMs });
 });
 
 test('undo takes a new rate back, and a file without a rate copies at once', async () => {

@@ -14,6 +14,7 @@ export const replicationSentences = {
     '브로커 {0}{이/가} 남은 {1}바이트를 초당 {2}바이트로 복제하는 중',
   'While producers write {1} bytes/s and it copies only {2}, broker {0} never catches up.':
     '프로듀서는 초당 {1}바이트를 쓰는데 복제 속도는 초당 {2}바이트뿐이어서, 브로커 {0}{은/는} 리더를 따라잡지 못합니다.',
+  'Still copying: {0}, for at least {1} more.': '{0}{은/는} 아직 복제 중입니다. 최소 {1} 더 걸립니다.',
   'begins to copy the records that it lacks': '빠진 레코드를 복제하기 시작함',
   'copy at {0} bytes/s outside the ISR': 'ISR 밖에서는 초당 {0}바이트로 복제함',
   'copy without a limit': '속도 제한 없이 복제함',

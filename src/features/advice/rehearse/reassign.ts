@@ -5,12 +5,14 @@ import { joinPhrases, type Message, type Phrase } from '../../../base/text/phras
 import { fileSystem } from '../../../host/host';
 import type { ToolResult } from '../../../host/interfaces/shell';
 import { join } from '../../../host/paths';
+import { setCopyRate } from '../../../sim/cluster/catchUp';
 import { parseReassignments, type ZnodeReassignment } from '../../../sim/cluster/zookeeper/reassignmentZnode';
 import { canBeUsedUp, canBeUsedUpByWrites, isUsedUp } from '../../../sim/log/emptyAnswers';
 import { missingBytes } from '../../../sim/log/partialCopy';
 import { copyDurationMs, type ThrottledReplica } from '../../../sim/log/transfers';
 import { Addresses } from '../../../sim/model/addresses';
 import { noLeader, type Partition } from '../../../sim/model/cluster';
+import { copyRateOf } from '../../../sim/model/copyRate';
 import { minInsyncReplicas } from '../../../sim/model/effectiveConfig';
 import { findPartition } from '../../../sim/model/findPartition';
 import { type Knowledge, knowledgeOf } from '../../../sim/model/knowledge';
@@ -18,12 +20,13 @@ import { hasStaleMetadata } from '../../../sim/model/linkedNodes';
 import { addressText } from '../../../sim/model/listeners';
 import { servingBrokerIds } from '../../../sim/model/liveness';
 import { bootstrapServer } from '../../../sim/model/ports';
+import type { Quota } from '../../../sim/model/quotaUsage';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../sim/model/turn';
 import { commandsThatPrint } from '../../../sim/story/knowledgeText';
 import { Reachability } from '../../../sim/story/reachability';
 import { fileBytes } from '../../common/command/arguments/fileBytes';
-import { type CliContext, CliRefusal } from '../../common/command/context';
+import { type CliContext, CliRefusal, causeOf } from '../../common/command/context';
 import { type RackTest, sharedRackTest } from '../../common/harm/sharedRack';
 import { replicaObstacle } from '../../common/obstacles/replicaObstacles';
 import { lastJoinMs } from './joinTimes';
@@ -67,7 +70,9 @@ export interface Reassignment {
   readonly canStall?: true;
   /** Bytes/s; null without a throttle. */
   readonly throttle: number | null;
-  /** The time until the last replica has its copy; null without a throttle, or if the plan never completes. */
+  /** The rate (bytes/s) at which a simulated broker copies, if it decides the duration instead of a throttle. */
+  readonly copyRate?: number;
+  /** The time until the last replica has its copy; null without one of these rates, or if the plan never completes. */
   readonly durationMs: number | null;
   /** Set if new replicas must wait for more than their throttle. `durationMs` includes that. */
   readonly wait?: {
@@ -103,7 +108,7 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
     const { folder } = copy;
     const planFile = join(folder, 'plan.json');
     fileSystem().write(planFile, plan);
-    const { server, plannedMoves, brokers, copyMs, late, begin, knowledge, faults, unknowns, isLow, isTiny } = copy.use(
+    const { server, plannedMoves, brokers, pace, late, begin, knowledge, faults, unknowns, isLow, isTiny } = copy.use(
       (session) => {
         return session.read((view) => {
           const traffic = planTraffic(view, parseReassignments(toText(plan)), throttle);
@@ -129,6 +134,8 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
         });
       },
     );
+    // The duration is calculated, so the trial need not simulate the copying.
+    copy.use((session) => session.change(causeOf(context), (turn) => setCopyRate(turn, undefined)));
     let failure: JavaException | undefined;
     const { exitCode, texts } = await context.runCall({
       folder,
@@ -169,6 +176,7 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
     const isComplete = partitions.every((move) => move.isComplete);
     // A tiny throttle is part of the trial, so its time would count twice.
     const wait = late && isComplete && !isTiny && waitMs >= minWaitMs && { durationMs: waitMs, text: late.reason };
+    const { copyMs, copyRate } = pace;
     const durationMs = isComplete && copyMs !== null ? Math.max(copyMs, wait ? waitMs + late.copyMs : 0) : null;
     const canStall = isComplete && isLow;
     if (canStall) unknowns.push(stallUnknown);
@@ -177,6 +185,7 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
       isComplete,
       ...(canStall && { canStall }),
       throttle,
+      ...(copyRate !== undefined && { copyRate }),
       durationMs,
       ...(wait && { wait }),
       brokers,
@@ -306,6 +315,8 @@ function loadOf({ sentBytes, receivedBytes }: Traffic): number {
 
 /** Computes the bytes that each move and each broker must copy, and the time for that, before the plan is executed. */
 function planTraffic(view: StoredCluster, targets: readonly ZnodeReassignment[], rate: number | null) {
+  // Nobody has read how fast the brokers of a real cluster copy.
+  const copyRate = knowledgeOf(view) ? undefined : copyRateOf(view);
   const throttled: ThrottledReplica[] = [];
   const traffic = new Map<number, Traffic>();
   const serving = servingBrokerIds(view);
@@ -319,12 +330,9 @@ function planTraffic(view: StoredCluster, targets: readonly ZnodeReassignment[],
       trafficOf(partition.leader).sentBytes += bytes;
       trafficOf(id).receivedBytes += bytes;
       sum += bytes;
-      if (!rate) continue;
-      const quotas = [
-        { side: 'follower', broker: id, rate },
-        { side: 'leader', broker: partition.leader, rate },
-      ] as const;
-      throttled.push({ partition, follower: id, quotas, missingBytes: bytes });
+      const quotas: Quota[] = copyRate ? [{ side: 'machine', broker: id, rate: copyRate }] : [];
+      if (rate) quotas.push({ side: 'follower', broker: id, rate }, { side: 'leader', broker: partition.leader, rate });
+      if (quotas.length > 0) throttled.push({ partition, follower: id, quotas, missingBytes: bytes });
     }
     return sum;
   };
@@ -335,9 +343,11 @@ function planTraffic(view: StoredCluster, targets: readonly ZnodeReassignment[],
   const planned = new Set(targets.map(partitionText));
   for (const running of [...view.reassigningPartitions()].flat())
     if (!planned.has(partitionText(running))) addTraffic(running, running.addingReplicas);
+  const copyMs = copyDurationMs(view, throttled);
+  const isLimitedByMachine = copyRate !== undefined && copyRate <= (rate || copyRate) && copyMs >= 1000;
   return {
     plannedMoves,
-    copyMs: rate ? copyDurationMs(view, throttled) : null,
+    pace: isLimitedByMachine ? { copyMs, copyRate } : { copyMs: rate ? copyMs : null },
     late: lateFollowers(view, plannedMoves, throttled),
     brokers: [...traffic.values()].sort((one, other) => loadOf(other) - loadOf(one) || one.broker - other.broker),
   };

@@ -66,23 +66,24 @@ function growthRemarks(moves: readonly Move[]): readonly Phrase[] {
 }
 
 /** Says how long the plan takes, or what the user must add to find that out. */
-function durationOrHint({ brokers: [busiest], throttle, durationMs, wait }: Reassignment): Phrase {
+function durationOrHint({ brokers: [busiest], throttle, copyRate, durationMs, wait }: Reassignment): Phrase {
   // `busiest` is undefined if no broker has data to copy. The real partitions may still have data.
   // `kafka-lab init --like` knows their sizes only if it gets the output of kafka-log-dirs.
   if (!busiest)
     return ['If the real partitions have data, copy the cluster again and add the output of kafka-log-dirs --describe'];
-  if (throttle === null) return ['Add --throttle BYTES_PER_SECOND to see how long it takes'];
+  const rate = copyRate ?? throttle;
+  if (rate === null) return ['Add --throttle BYTES_PER_SECOND to see how long it takes'];
   if (wait)
     return [
       'At {0}/s the reassignment takes about {1}. That includes a wait of {2}, because {3}',
-      sizeText(throttle),
+      sizeText(rate),
       durationPhrase(durationMs!),
       durationPhrase(wait.durationMs),
       wait.text,
     ];
   return [
     'At {0}/s the reassignment takes about {1}. Broker {2} needs the most time. New records make it longer',
-    sizeText(throttle),
+    sizeText(rate),
     durationPhrase(durationMs!),
     busiest.broker,
   ];

@@ -3,6 +3,7 @@ import type { Sentence } from '../../../base/text/korean/sentences';
 import { offering, type Phrase } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
 import { type DueCause, lagTimers } from '../../../sim/model/causes';
+import { copyEndMs } from '../../../sim/model/copyRate';
 import { isBroker, isDownWithSession } from '../../../sim/model/liveness';
 import type { ClusterView, DueEvent } from '../../../sim/model/turn';
 import { dueEvents } from '../../../sim/timers/dueEvents';
@@ -32,7 +33,7 @@ export function pendingFindings(view: ClusterView, clockMode: ClockMode): readon
   const awaited = timers.filter((timer) => isAwaited(view, timer));
   const alike = awaited.filter(({ cause }) => awaitedTimers[cause.rule] === awaitedTimers[awaited[0]!.cause.rule]);
   const scheduled = timers.find(({ cause }) => cause.rule === 'scheduled');
-  const findings = [...(alike.length > 0 ? [awaitedFinding(alike)] : unnoticedFailures(view))];
+  const findings = [...(alike.length > 0 ? [awaitedFinding(view, alike)] : unnoticedFailures(view))];
   if (scheduled?.cause.rule === 'scheduled') {
     const first = shellText(scheduled.cause.words);
     const furtherCount = view.scheduledActions().filter(({ problem }) => !problem).length - 1;
@@ -50,9 +51,14 @@ function isAwaited(view: ClusterView, { cause }: DueEvent): boolean {
   return outOfSync !== undefined;
 }
 
-function awaitedFinding(timers: readonly DueEvent[]): Finding {
+function awaitedFinding(view: ClusterView, timers: readonly DueEvent[]): Finding {
   const nodes = timers.flatMap(({ cause }) => ('node' in cause ? [cause.node] : []));
   const distinct = [...new Map(nodes.map((node) => [node.id, node])).values()].sort((one, other) => one.id - other.id);
+  const copyMs = Math.max(0, ...distinct.map(({ id }) => (copyEndMs(view, id) ?? 0) - view.nowMs));
+  if (copyMs > 0 && timers[0]!.cause.rule === 'caught-up') {
+    const text: Phrase = ['Still copying: {0}, for at least {1} more.', nodesPhrase(distinct), durationPhrase(copyMs)];
+    return { text, tone: 'warning' };
+  }
   return { text: [awaitedTimers[timers[0]!.cause.rule]!, nodesPhrase(distinct)], tone: 'warning' };
 }
 

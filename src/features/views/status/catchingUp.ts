@@ -6,9 +6,9 @@ import type { ClusterOverview } from './overview';
 
 /** Names the brokers that are catching up. Without any, it names the time that the next one will need. */
 export function catchUpTexts({ brokers, nowMs, catchUpMs }: ClusterOverview): readonly Message[] {
-  if (catchUpMs === undefined) return [];
   const texts = brokers.flatMap((broker) => brokerTexts(broker.id, broker.catchingUpUntilMs, nowMs));
-  return texts.length > 0 ? texts : [['A broker that starts needs {0} to catch up.', durationPhrase(catchUpMs)]];
+  if (texts.length > 0 || catchUpMs === undefined) return texts;
+  return [['A broker that starts needs {0} to catch up.', durationPhrase(catchUpMs)]];
 }
 
 /** A sentence for each of these brokers that is catching up. */
@@ -19,11 +19,5 @@ export function catchingUpNotes(view: ClusterView, ids: readonly number[]): read
 /** A throttle, a fault or a missing leader can keep the broker out of an ISR for longer. */
 function brokerTexts(id: number, untilMs: number | undefined, nowMs: number): readonly Message[] {
   if (untilMs === undefined) return [];
-  return [
-    [
-      'Broker {0} is catching up after its start. It needs at least {1} more.',
-      id,
-      durationPhrase(Math.max(0, untilMs - nowMs)),
-    ],
-  ];
+  return [['Broker {0} is catching up. It needs at least {1} more.', id, durationPhrase(Math.max(0, untilMs - nowMs))]];
 }

@@ -1,6 +1,7 @@
 import type { NumberSetting } from '../../../../base/profiles/settingValues';
 import type { Phrase } from '../../../../base/text/phrase';
 import { isElrEnabled } from '../../../../sim/cluster/kraft/features';
+import { lacksMuch } from '../../../../sim/log/largeCopies';
 import type { ClusterNode } from '../../../../sim/model/cluster';
 import { brokerSetting } from '../../../../sim/model/effectiveConfig';
 import { parseFault } from '../../../../sim/model/faults';
@@ -40,7 +41,7 @@ export function* doubtsAbout(view: ClusterView, places: Places, isAboutAllTopics
   const knowledge = knowledgeOf(view);
   if (knowledge) yield* doubtsAboutCopy(view, knowledge, isAboutAllTopics);
   if (hasOtherFaults(view)) yield { text: ['The search leaves out slow links, cut-off clients and faults of disks.'] };
-  if (view.catchUpTimeMs() > 0 && view.nodes().some(isStartingBroker))
+  if (view.nodes().some((node) => isStartingBroker(node) && (view.catchUpTimeMs() > 0 || lacksMuch(view, node.id))))
     yield { text: ['The search leaves out the time that a starting broker needs to catch up.'] };
   yield* doubtsAboutTimeouts(view);
   if (places.lacksRacksOfVoters)
