@@ -71,7 +71,7 @@ describe.runIf(hasScript)('a pipe gets the words of a large terminal', () => {
       `kafka-leader-election ${server} --election-type unclean --topic orders --partition 0`,
     ];
     const views = [
-      ...['status', 'status wide', 'events', 'timeline', 'ledger', 'metrics', 'log 3', 'metadata', 'verify'],
+      ...['status', 'status wide', 'events', 'timeline', 'ledger', 'metrics', 'log 3', 'metadata log', 'verify'],
       ...['replication show orders-0', 'replication show wide', 'explain', 'explain orders', 'explain payments'],
       ...['explain payments-0', 'explain broker 1', 'explain billing', 'rehearse lose 3', 'rehearse restart'],
       ...[
