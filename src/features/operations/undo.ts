@@ -1,6 +1,7 @@
 import { countPhrase, type Phrase } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
 import type { UndoRedoResult } from '../../sim/model/store';
+import { renewMarkers } from '../common/command/cluster/markedDirs';
 import { type CliContext, CliRefusal } from '../common/command/context';
 import { printWrapped } from '../common/command/printing/output';
 
@@ -8,15 +9,18 @@ import { printWrapped } from '../common/command/printing/output';
 export function undoCommands(context: CliContext, count: number): void {
   const session = context.open();
   const nowMs = session.currentTimeMs;
-  const result = session.undo(count);
-  for (const { words, startMs } of requireCommands(result, 'take back', 'undo'))
+  const commands = requireCommands(session.undo(count), 'take back', 'undo');
+  renewMarkers(context, session);
+  for (const { words, startMs } of commands)
     printWrapped(context, ['Took back: {0} (it ran {1}, cluster time)', shellText(words), agePhrase(nowMs - startMs)]);
 }
 
 /** `kafka-lab redo` */
 export function redoCommands(context: CliContext, count: number): void {
-  for (const { words } of requireCommands(context.open().redo(count), 'repeat', 'redo'))
-    printWrapped(context, ['Repeated: {0}', shellText(words)]);
+  const session = context.open();
+  const commands = requireCommands(session.redo(count), 'repeat', 'redo');
+  renewMarkers(context, session);
+  for (const { words } of commands) printWrapped(context, ['Repeated: {0}', shellText(words)]);
 }
 
 /**

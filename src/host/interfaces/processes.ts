@@ -26,6 +26,8 @@ export interface CommandState {
   readonly forgetInterrupt?: (() => void) | undefined;
   /** Set for a tool of our own shell. The result is undefined if its `sleep` takes real time. */
   readonly script?: (() => ScriptWaits | undefined) | undefined;
+  /** The script that runs the command. The result is undefined for a typed command, or for another caller. */
+  readonly callingScript?: (() => CallingScript | undefined) | undefined;
   /** The command moves the clock for a `sleep`, which has already waited for the other jobs. */
   readonly isSleepOfScript?: boolean | undefined;
   /** The command has its turn in a real shell, so the commands inside it need none. */
@@ -60,6 +62,12 @@ export interface CommandState {
    * the command must end, for example after Ctrl-C.
    */
   readonly sleep: (ms: number, shouldWake?: () => boolean) => Promise<number | undefined>;
+}
+
+export interface CallingScript {
+  /** It differs for each run of a script. For a real shell, it is the `identity` of its process. */
+  readonly identity: string;
+  readonly text: string;
 }
 
 /** Lets a tool wait like a `sleep` of its script, so that it does not move the clock past the script's other parts. */

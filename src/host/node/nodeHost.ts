@@ -19,6 +19,7 @@ import {
   processNamespace,
   sleepSync,
 } from './runningProcess';
+import { scriptCalling } from './shell/callingScript';
 import { scriptOnPath } from './shell/clockPrograms';
 import { LabBash } from './shell/labBash';
 import { programSupport } from './shell/programSupport';
@@ -110,6 +111,7 @@ const ownCommand: CommandState = {
     return isWindows ? windowsIdentity() : processIdentity(process.pid);
   },
   ownsProcess: true,
+  callingScript: () => scriptCalling(process.pid),
   sleep: (ms, shouldWake) => sleepUntilSignal(ms, shouldWake),
   forgetInterrupt: () => forgetInterrupt(),
 };

@@ -54,6 +54,7 @@ export async function runToolInShell(context: Context, name: string, args: reado
     ...waitsOfTool(context, limit ? task.sleep : sleepOf(context, [name, ...args])),
     timeLimit: limit ?? outerLimit,
     forgetInterrupt,
+    callingScript: () => context.state.script,
   };
   const streams = streamsOf(context);
   const kind = channels.get(1)?.sink instanceof Pipe ? 'pipe' : 'file';

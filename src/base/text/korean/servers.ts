@@ -1,5 +1,7 @@
 /** Kafka's start and stop scripts, and clusters that are built with them. */
 export const serverSentences = {
+  'the old process of {0} was still shutting down. kafka-server-stop only sends a signal, so wait for its end':
+    '{0}의 이전 프로세스가 아직 종료 중이었습니다. kafka-server-stop은 시그널만 보내므로 프로세스가 끝날 때까지 기다리세요',
   'id of the first broker, such as 0 or 1001': '첫 브로커의 ID. 예: 0, 1001',
   'start no node; you start each one with kafka-server-start and its server.properties':
     '노드를 시작하지 않습니다. 각 노드는 kafka-server-start와 server.properties로 직접 시작합니다',

@@ -14,6 +14,7 @@ import {
 import type { Role } from '../../../sim/operations/operation';
 import { downBrokerIds } from '../../../sim/operations/restart';
 import { zooKeeperNotes } from '../../../sim/story/zooKeeperFailure';
+import { noticeRemovedDirs } from '../../common/command/cluster/markedDirs';
 import { missingMajority } from '../../common/command/cluster/missingMajority';
 import { type CliContext, causeOf } from '../../common/command/context';
 import { printNotes } from '../../common/command/hints/lossWarning';
@@ -58,6 +59,7 @@ export async function startNodes(
 ): Promise<void> {
   const session = context.open();
   const { brokerConfig } = options;
+  noticeRemovedDirs(context, causeOf(context), session, ({ node }) => node !== undefined && ids.includes(node.id));
   if (brokerConfig)
     changeNodes(session, causeOf(context), role, ids, (turn, node) => startWithConfigs(turn, node, brokerConfig));
   else changeNodes(session, causeOf(context), role, ids, options.asDuplicate ? startDuplicate : startNode);

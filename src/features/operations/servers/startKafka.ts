@@ -8,9 +8,10 @@ import { type Refusal, refused } from '../../../sim/cluster/nodes';
 import { describedNode } from '../../../sim/cluster/servers/describedNode';
 import { otherClusterOf } from '../../../sim/cluster/servers/freshStart';
 import { startFromFile } from '../../../sim/cluster/servers/startFromFile';
+import { clashWithOldProcess } from '../../../sim/cluster/servers/startProblems';
 import { storeFailedStart } from '../../../sim/cluster/zookeeper/dataLoss';
 import { hasProcess } from '../../../sim/model/liveness';
-import { metadataDirOf } from '../../../sim/model/logDirs';
+import { allDirsOf, metadataDirOf } from '../../../sim/model/logDirs';
 import type { NodeDescription } from '../../../sim/model/storage';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../sim/model/turn';
@@ -22,6 +23,7 @@ import { operatorFolderOf } from '../../../storage/locations/operatorFolder';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { lastStartOf, noteSignOfLife } from '../../../storage/sessions/foregroundNodes';
 import { closeSessions } from '../../../storage/sessions/openSessions';
+import { noticeRemovedDirs } from '../../common/command/cluster/markedDirs';
 import { missingMajority } from '../../common/command/cluster/missingMajority';
 import { printHintLine, showsHints } from '../../common/command/hints/hint';
 import { localized } from '../../common/command/language';
@@ -29,6 +31,7 @@ import { readerOf } from '../../views/logs';
 import { waitForOtherServer, waitTimeoutMs } from './awaitedServer';
 import { machineOfStart } from './brokerLogs';
 import { keepEarlyBroker } from './earlyBrokers';
+import { takeStoppingIds } from './hastyRestart';
 import { switchCluster } from './replaceCluster';
 import { pollMs, printHint, refuse, type ScriptContext } from './scriptContext';
 import { showAsStarted, tieToScript } from './signals';
@@ -49,6 +52,8 @@ export async function startKafka(script: ScriptContext, start: KafkaStart): Prom
   adoptClusterId(cli.open(), properties);
   closeSessions();
   const session = cli.open();
+  const described = () => session.read((view) => describedNode(view, properties));
+  noticeRemovedDirs(cli, script.cause, session, ({ path }) => allDirsOf(described()).includes(path));
   const before = session.read((view) => view.past.lastOffset());
   const { node, refusal } = startProcess(script, session, start, properties);
   if (refusal && !refusal.failure) return refuse(script, ['{0}: {1}', file, refusal.message]);
@@ -149,14 +154,17 @@ class RolledBack extends Error {
 }
 
 function startProcess(
-  { cause }: ScriptContext,
+  { cli, cause }: ScriptContext,
   session: ClusterSession,
   { file, settings }: KafkaStart,
   properties: ReadonlyMap<string, string>,
 ): StartResult {
+  const stoppingIds = takeStoppingIds(cli);
   try {
     return session.change(cause, (turn) => {
       const node = describedNode(turn, properties);
+      const clash = settings.ok && stoppingIds.includes(node.id) ? clashWithOldProcess(turn, node) : undefined;
+      if (clash) throw new RolledBack({ node, refusal: clash });
       const refusal = settings.ok ? startFromFile(turn, node, file) : unreadableSettings(settings.error);
       if (refusal) throw new RolledBack({ node, refusal });
       return { node };

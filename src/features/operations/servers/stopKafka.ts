@@ -6,6 +6,7 @@ import type { Turn } from '../../../sim/model/turn';
 import { leadsPartitions, waitForShutdown } from '../../../sim/operations/nodes';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { takeEarlyBrokers } from './earlyBrokers';
+import { noteStoppingIds } from './hastyRestart';
 import { printHint, refuse, type ScriptContext } from './scriptContext';
 import { chosenSignal } from './signals';
 
@@ -29,8 +30,12 @@ export async function stopKafka(
   if (ids.length === 0) printHint(script, ['no running node has this node.id or exactly these process.roles']);
   const signal = chosenSignal();
   if (!signal.ok) return refuse(script, signal.error);
-  if (signal.value === 'stop') await shutDown(script, session, ids);
-  else signalNodes(script, session, ids, nodeActions[signal.value]);
+  if (signal.value !== 'stop') {
+    signalNodes(script, session, ids, nodeActions[signal.value]);
+    return 0;
+  }
+  await shutDown(script, session, ids);
+  noteStoppingIds(script.cli, ids);
   return 0;
 }
 

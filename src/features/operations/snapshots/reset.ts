@@ -1,5 +1,6 @@
 import { resetCluster } from '../../../storage/files/resetCluster';
 import { requireCluster } from '../../../storage/store/clusterFile';
+import { renewMarkers } from '../../common/command/cluster/markedDirs';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { localized } from '../../common/command/language';
 import { confirm } from '../../common/command/printing/ask';
@@ -21,5 +22,6 @@ export async function resetToStart(context: CliContext, { yes }: { readonly yes?
   resetCluster(path, context.wallClock, (plan) =>
     createPlannedCluster(path, plan, context.wallClock, /* mayReplace */ true),
   );
+  renewMarkers(context);
   context.out(localized(context, ['The cluster is in its initial state again']));
 }

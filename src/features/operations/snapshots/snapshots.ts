@@ -16,6 +16,7 @@ import {
   snapshotsOf,
 } from '../../../storage/files/snapshots';
 import { type FileSummary, readFileSummary } from '../../../storage/store/fileSummary';
+import { renewMarkers } from '../../common/command/cluster/markedDirs';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { printOtherFolders } from '../../common/command/hints/noCluster';
 import { localized } from '../../common/command/language';
@@ -49,6 +50,7 @@ function ignoresCaseAt(path: string): boolean {
 /** `kafka-lab snapshot restore` */
 export function returnToSnapshot(context: CliContext, name: string): void {
   restoreSnapshot(context.path, name, context.wallClock);
+  renewMarkers(context);
   context.out(localized(context, ['Restored snapshot {0}', name]));
 }
 

@@ -6,6 +6,7 @@ import { privateDataOf, restoreCluster, saveCluster } from '../../../storage/fil
 import { importedSnapshotName, saveSnapshot } from '../../../storage/files/snapshots';
 import { isClusterFile, pathExists, requireCluster } from '../../../storage/store/clusterFile';
 import { newClusterPath, requireNoLabHere } from '../../common/command/arguments/clusterPath';
+import { renewMarkers } from '../../common/command/cluster/markedDirs';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { suggestedCommand } from '../../common/command/hints/suggestedCommand';
 import { printWrapped } from '../../common/command/printing/output';
@@ -51,6 +52,7 @@ export function importCluster(
   restoreCluster(absolutePath(file), path, context.wallClock, forceHint(command, file, options), /* isImported */ true);
   // `kafka-lab reset` returns to this snapshot.
   saveSnapshot(path, importedSnapshotName, context.wallClock);
+  renewMarkers(context);
   printWrapped(context, ['Loaded the cluster from {0} into {1}', absolutePath(file), path]);
 }
 

@@ -24,6 +24,7 @@ import type { InputChunk, Streams } from '../../terminal/streams';
 import { processIdentity, sleepSync } from '../runningProcess';
 import { pollEvents } from '../signals';
 import { mayHaveReader } from '../terminal/processStreams';
+import { scriptCalling } from './callingScript';
 
 // A shell function would be faster than a stub, but `set -x`, traps, `kill` and `xargs` would not treat it as a
 // program.
@@ -150,8 +151,15 @@ export class ToolStub {
   /** The state of the stub's process, for the command that runs in this process. */
   state(): CommandState {
     const { folder, environment } = this.call;
-    const identity = processIdentity(Number(basename(this.at)));
-    return { folder, environment, identity, ownsProcess: true, sleep: (ms, shouldWake) => this.sleep(ms, shouldWake) };
+    const processId = Number(basename(this.at));
+    return {
+      folder,
+      environment,
+      identity: processIdentity(processId),
+      callingScript: () => scriptCalling(processId),
+      ownsProcess: true,
+      sleep: (ms, shouldWake) => this.sleep(ms, shouldWake),
+    };
   }
 
   exit(exitCode: number): void {

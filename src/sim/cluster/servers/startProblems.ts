@@ -154,6 +154,20 @@ function controllerPortProblem(view: ClusterView, node: NodeDescription): Refusa
   return refused(['port {0} is taken by {1}', listener.port, owner], { reason: 'controller-port-taken', listener });
 }
 
+/** How a start fails while the node's old process is still shutting down. That process has its ports and its locks. */
+export function clashWithOldProcess(view: ClusterView, node: NodeDescription): Refusal | undefined {
+  const old = view.node(node.id);
+  if (!old || hasProcess(old) || checkNodeFile(catalogOf(view), node.properties)) return undefined;
+  const message: Message = [
+    'the old process of {0} was still shutting down. kafka-server-stop only sends a signal, so wait for its end',
+    nodePhrase(old.role, old.id),
+  ];
+  const listener = isController(node) ? controllerListener(node.properties) : undefined;
+  if (listener) return refused(message, { reason: 'controller-port-taken', listener });
+  const dir = allDirsOf(node).find((each) => allDirsOf(old).includes(each));
+  return dir === undefined ? undefined : refused(message, { reason: 'dir-locked', dir });
+}
+
 function firstNodeProblem(view: ClusterView, node: NodeDescription): Refusal | undefined {
   const voters = bootstrapOf(view, node).voters ?? listedVoters(node.properties);
   if (voters.length === 0)
