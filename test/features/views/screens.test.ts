@@ -8,14 +8,14 @@ const server = '--bootstrap-server localhost:9094';
 const views = ['status', 'events', 'timeline', 'ledger'];
 
 /** A cluster with the topic orders, on a terminal of 80 × 24. */
-async function clusterWith(partitions, { profile = '4.3-kraft', language = 'en' } = {}) {
+async function clusterWith(partitions, { profile = '4.3-kraft', language = 'en', brokers = 3, height = 24 } = {}) {
   const folder = terminalFolder();
-  const rows = vi.spyOn(currentHost().terminal, 'rows', 'get').mockReturnValue(24);
+  const rows = vi.spyOn(currentHost().terminal, 'rows', 'get').mockReturnValue(height);
   onTestFinished(() => rows.mockRestore());
   const piped = async (line) => (await folder.succeed(line, { isTerminal: false })).out;
   const create = (topic, count) =>
     piped(`kafka-topics ${server} --create --topic ${topic} --partitions ${count} --replication-factor 3`);
-  await piped(`kafka-lab init --seed 7 --quiet --profile ${profile}`);
+  await piped(`kafka-lab init --seed 7 --quiet --profile ${profile} --brokers ${brokers}`);
   await create('orders', partitions);
   const show = async (line) => {
     const { out } = await folder.succeed(line, { showsOutput: true, shownColumns: 80, language });
@@ -58,6 +58,45 @@ test.each(['en', 'ko'])('with five causes, explain fits the screen in %s, and le
   expect(text).toMatch(/\$ kafka-lab broker start 1.*kafka-lab explain --all/s);
   const all = await show('kafka-lab explain --all');
   for (const name of ['few-', 'tiny-0', 'orders-', 'max.message.bytes']) expect(all).toContain(name);
+});
+
+describe.each([
+  [24, 'en'],
+  [10, 'en'],
+  [10, 'ko'],
+])('with five brokers and %i rows, in %s', (height, language) => {
+  async function damagedCluster() {
+    const cluster = await clusterWith(5, { brokers: 5, height, language });
+    await cluster.piped(`kafka-topics ${server} --create --topic quiet --replica-assignment ${Array(25).fill('1:4')}`);
+    await cluster.piped(`kafka-topics ${server} --create --topic worst --partitions 30 --replication-factor 1`);
+    await cluster.piped('kafka-lab broker stop 2 3');
+    return cluster;
+  }
+
+  test('status of a topic keeps its partitions, and leaves out the context', async () => {
+    const text = await (await damagedCluster()).show('kafka-lab status orders');
+    expect(text.match(/^orders-\d /gm), text).toHaveLength(5);
+    expect(text).not.toContain('Kafka 4');
+    expect(heightOf(text), text).toBeLessThanOrEqual(height - 2);
+  });
+
+  test('status of 60 partitions has a row for each topic, the worst first', async () => {
+    const text = await (await damagedCluster()).show('kafka-lab status');
+    expect(text).toMatch(/^worst +30 +12 +12 .*\norders +5 +- +- +4\nquiet +25 +- +- +-$/m);
+    expect(text).toMatch(/1, 4, 5 (?:running|실행 중)/);
+    expect(text).not.toContain('Kafka 4');
+    expect(heightOf(text), text).toBeLessThanOrEqual(height - 2);
+  });
+});
+
+test('a pipe that cannot list all partitions gets a row for each topic too, but JSON has no new field', async () => {
+  const { piped, create, data } = await clusterWith(60);
+  expect(await piped('kafka-lab status')).not.toContain('Topic ');
+  await create('more', 2);
+  expect(await piped('kafka-lab status')).toMatch(
+    /^Topic +Partitions\nmore +2\norders +60\n\nPartition .*Not listed: 2/ms,
+  );
+  expect(JSON.stringify(await data('kafka-lab status'))).not.toContain('"name"');
 });
 
 test('status ends with its summary, and a cause stands above its effects, below the date', async () => {

@@ -97,6 +97,17 @@ export const statusSentences = {
   'Not listed: {0} (use --all)': '{0} 생략(모두 보려면 --all)',
   'Not listed: {0} (use --all without --problems)': '{0} 생략(모두 보려면 --problems 없이 --all)',
   '... {0} more': '... 그 밖에 {0}개',
+  'Not listed: {0} (use --all, or name a topic: kafka-lab status {1})':
+    '{0} 생략(모두 보려면 --all, 토픽 하나만 보려면 kafka-lab status {1})',
+  'Brokers: {0}': '브로커: {0}',
+  'Other brokers: {0}': '나머지 브로커: {0}',
+  '(more: --all)': '(더 보기: --all)',
+  Partitions: '파티션 수',
+  Offline: '오프라인',
+  'Under min ISR': '최소 ISR 미달',
+  'Lost records': '유실된 레코드',
+  'Under-replicated': '복제 부족',
+  'Not led by the preferred leader': '선호 리더 아님',
   'What happened last': '최근 이벤트',
   '{0} similar events, such as {1}': '비슷한 이벤트 {0}건, 예: {1}',
 

@@ -1,117 +1,126 @@
-import { modeNames } from '../../../base/profiles/profiles';
+import { groupBy } from '../../../base/protocol/perTopic';
 import { wrapWords } from '../../../base/text/columns';
 import { secondsPhrase } from '../../../base/text/durations';
+import type { Sentence } from '../../../base/text/korean/sentences';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { tableLines } from '../../../base/text/table';
-import { timeText } from '../../../base/text/timeText';
-import { isZooKeeperFault } from '../../../sim/model/zooKeeperState';
-import { copyTexts } from '../../../sim/story/knowledgeText';
-import { zooKeeperFailureText } from '../../../sim/story/zooKeeperFailure';
 import { usesWindowsShell } from '../../common/command/hints/shownCommands';
 import type { Canvas } from '../../common/command/printing/canvas';
 import { type BrokerOverview, urgencyOf } from './brokers';
-import { catchUpTexts } from './catchingUp';
-import { mistakeTexts, remarkTexts, repairLines } from './compose/adviceText';
-import { emptyingText } from './compose/editedContainers';
-import type { Effect } from './effects';
-import { eventLines, eventUrgency } from './events';
+import { nameList } from './effects';
+import { eventLines, eventUrgency, isProblem } from './events';
 import { type GroupOverview, lagPhrase } from './groups';
-import { impossibleTopicText, trapText } from './internalTopics';
-import type { LayoutRisk } from './layoutRisks';
 import type { OffsetProblem } from './offsetProblems';
+import type { Omissions } from './omissions';
 import type { ClusterOverview } from './overview';
-import type { PartitionCounts } from './partitions';
+import type { TopicCounts } from './partitions';
 import { compactPartitionTable } from './partitionTable';
-import { reassignmentTexts } from './reassignments';
-import { scheduledTexts } from './scheduled';
-import { staleLeaderTexts } from './staleLeaders';
-import { areClientsBlocked, notableImpossibleTopics, waitingTexts } from './waiting';
+import type { StatusLayout } from './screen';
+import { summaryLines, type Warnings } from './summary';
+import { topicTable } from './topicTable';
 
-/** What the suggestions below the tables depend on. */
-interface Advice {
+/** What `status` shows beside the overview. */
+export interface StatusFacts extends Warnings {
   /** The user gave --problems. */
   readonly onlyProblems: boolean;
   /** Finds the value for --bootstrap-server. */
   readonly server: () => string;
-  readonly offsetProblems?: readonly OffsetProblem[];
-  readonly effects?: readonly Effect[];
-  readonly risks?: readonly LayoutRisk[];
-}
-
-/** How many entries of each list are shown. */
-export type ListSizes = Readonly<Record<'brokers' | 'partitions' | 'groups' | 'events', number>>;
-
-export function fullSizes({ brokers, partitions, groups, events }: ClusterOverview): ListSizes {
-  return { brokers: brokers.length, partitions: partitions.length, groups: groups.length, events: events.length };
+  readonly offsetProblems: readonly OffsetProblem[];
+  /** See `summarizedTopics`. */
+  readonly topics: readonly TopicCounts[];
+  /** The lines about what the cluster stores, but does not enforce. */
+  readonly notEnforced: readonly string[];
 }
 
 const maxOffsetProblems = 3;
-const maxRisks = 2;
 
-/**
- * The cluster, its clock, its controller and its problems.
- * @param canvas the terminal's colours (`paint`), language and width (`columns`; undefined for no limit)
- */
-export function* summaryLines(overview: ClusterOverview, canvas: Canvas, advice: Advice): Iterable<string> {
-  const { paint, translate, columns } = canvas;
-  const { effects = [], risks = [] } = advice;
-  const { offline, underMinIsr } = overview.internal.problems;
-  // An unused topic stops no transaction.
-  const hasEffects = effects.some(
-    ({ kind }) => kind === 'no-commits' || (kind === 'no-transactions' && offline + underMinIsr > 0),
-  );
-  yield* headerTexts(overview, canvas, /* isPast */ false, hasEffects);
-  for (const { text } of effects) yield paint.bad(translate(text));
-  for (const { text } of risks.slice(0, maxRisks)) yield paint.warning(translate(['Risk: {0}', text]));
-  const emptied = overview.compose?.emptiedContainers;
-  if (emptied) {
-    const warning = translate([
-      'Warning: {0} {1}',
-      emptyingText(emptied),
-      ['To keep the records, see: kafka-lab explain'],
-    ]);
-    yield* columns === undefined ? [paint.warning(warning)] : wrapWords(paint.warning(warning), columns);
-  }
-  if (overview.compose) yield* repairLines(overview.compose, translate);
-  for (const text of overview.compose ? remarkTexts(overview.compose).map(translate) : [])
-    yield* columns === undefined ? [text] : wrapWords(text, columns);
+/** The whole text of `status`. The end of an output is always on the screen, so the summary is there. */
+export function statusLines(
+  overview: ClusterOverview,
+  facts: StatusFacts,
+  layout: StatusLayout,
+  canvas: Canvas,
+): readonly string[] {
+  const { omitted } = layout;
+  const sections = [
+    brokerLines(overview, omitted, canvas),
+    topicLines(facts.topics, layout.topics, canvas),
+    partitionLines(overview, facts, layout, canvas),
+    groupLines(overview.groups, omitted, canvas),
+    offsetProblemLines(facts.offsetProblems, canvas),
+    latestEventLines(overview, omitted, canvas),
+    omitted.has('risks') ? [] : facts.notEnforced,
+    summaryLines(overview, facts, omitted, canvas),
+  ];
+  return sections
+    .map((section) => [...section])
+    .filter((lines) => lines.length > 0)
+    .flatMap((lines, index) => (index === 0 || omitted.has('gaps') ? lines : ['', ...lines]));
 }
 
-/** Brokers, partitions, groups and the latest events. The last two are left out if they are empty. */
-export function* detailLines(
-  overview: ClusterOverview,
-  canvas: Canvas,
-  advice: Advice,
-  sizes = fullSizes(overview),
-): Iterable<string> {
-  const { brokers, groups, events } = overview;
-  const { translate } = canvas;
-  yield* brokerTable(mostUrgent(brokers, sizes.brokers, urgencyOf), canvas);
-  yield* unlistedLine(brokers.length - sizes.brokers, 'broker', canvas);
+function* brokerLines({ brokers, copy }: ClusterOverview, omitted: Omissions, canvas: Canvas): Iterable<string> {
+  const { paint, translate } = canvas;
+  if (omitted.has('brokers')) return;
+  const hasRow = (broker: BrokerOverview) =>
+    !omitted.has('brokerTable') && (!omitted.has('healthyBrokers') || urgencyOf(broker) > 0);
+  const [listed, others] = [brokers.filter(hasRow), brokers.filter((each) => !hasRow(each))];
+  if (listed.length > 0 || others.length === 0) yield* brokerTable(listed, canvas);
+  if (others.length > 0)
+    yield `${brokersInShort(others, listed.length > 0, canvas)} ${paint.faint(translate(['(more: --all)']))}`;
   const absentIds = brokers
-    .filter(({ id, process }) => process === 'killed' && overview.copy?.absentBrokers.includes(id))
+    .filter(({ id, process }) => process === 'killed' && copy?.absentBrokers.includes(id))
     .map(({ id }) => id);
   if (absentIds.length > 0)
     yield translate([
       '"killed" is an assumption for broker {0}. The source shows only its absence.',
       absentIds.join(', '),
     ]);
-  yield '';
-  yield* partitionLines({ ...overview, partitions: overview.partitions.slice(0, sizes.partitions) }, canvas, advice);
-  if (groups.length > 0) {
-    yield '';
-    yield* groupTable(mostUrgent(groups, sizes.groups, groupUrgency), canvas);
-    yield* unlistedLine(groups.length - sizes.groups, 'group', canvas);
-  }
-  yield* offsetProblemLines(advice.offsetProblems ?? [], canvas);
-  if (events.length > 0) {
-    yield '';
-    yield* latestEventLines(
-      mostUrgent(events.toReversed(), sizes.events, eventUrgency).toReversed(),
-      overview.nowMs,
-      canvas,
-    );
-  }
+}
+
+/**
+ * Brokers in one line, the worst first, such as "Brokers: 2, 3 stopped; 1 running".
+ * @param followsTable the table above has the other brokers
+ */
+export function brokersInShort(brokers: readonly BrokerOverview[], followsTable: boolean, canvas: Canvas): string {
+  const { paint, translate } = canvas;
+  const wordFor = ({ process, state, hasExited }: BrokerOverview): Sentence => {
+    if (process !== 'running') return hasExited ? 'exited' : process;
+    return state === 'alive' ? process : state;
+  };
+  const sorted = brokers.toSorted((one, other) => urgencyOf(other) - urgencyOf(one));
+  const texts = [...groupBy(sorted, wordFor)].map(([word, members]) => {
+    const text = translate(['{0} {1}', nameList(members.map(({ id }) => String(id))), [word]]);
+    return word === 'running' ? text : paint.warning(text);
+  });
+  return translate([followsTable ? 'Other brokers: {0}' : 'Brokers: {0}', texts.join('; ')]);
+}
+
+function* topicLines(topics: readonly TopicCounts[], count: number, canvas: Canvas): Iterable<string> {
+  if (count === 0) return;
+  yield* topicTable(topics.slice(0, count), canvas);
+  const otherCount = topics.length - count;
+  if (otherCount > 0) yield unlistedLine(otherCount === 1 ? ['1 topic'] : ['{0} topics', otherCount], canvas);
+}
+
+function* groupLines(groups: readonly GroupOverview[], omitted: Omissions, canvas: Canvas): Iterable<string> {
+  if (groups.length === 0 || omitted.has('groups')) return;
+  const count = Math.min(omitted.has('manyGroups') ? 5 : groups.length, omitted.has('mostGroups') ? 2 : groups.length);
+  yield* groupTable(mostUrgent(groups, count, groupUrgency), canvas);
+  if (count < groups.length) yield unlistedLine(countPhrase(groups.length - count, 'group'), canvas);
+}
+
+function unlistedLine(count: Phrase, { paint, translate }: Canvas): string {
+  return paint.faint(translate(['Not listed: {0} (use --all)', count]));
+}
+
+function* latestEventLines({ events, nowMs }: ClusterOverview, omitted: Omissions, canvas: Canvas): Iterable<string> {
+  const { paint, translate } = canvas;
+  const candidates = omitted.has('ordinaryEvents') ? events.filter(isProblem) : events;
+  if (candidates.length === 0 || omitted.has('events')) return;
+  const count = omitted.has('olderEvents') ? 2 : candidates.length;
+  yield `${paint.heading(translate(['What happened last']))} ${paint.faint(translate(['(more: kafka-lab events)']))}`;
+  const shown = mostUrgent(candidates.toReversed(), count, eventUrgency).toReversed();
+  yield* eventLines(shown, canvas, { isBrief: true, shownClockMs: nowMs });
 }
 
 /** The `count` most urgent items, in their order. */
@@ -122,146 +131,6 @@ export function mostUrgent<T>(items: readonly T[], count: number, urgency: (item
 
 function groupUrgency({ coordinator, ahead, lag }: GroupOverview): number {
   return coordinator === null || ahead ? Number.MAX_SAFE_INTEGER : lag;
-}
-
-function* unlistedLine(count: number, noun: 'broker' | 'group', { paint, translate }: Canvas): Iterable<string> {
-  if (count > 0) yield paint.faint(translate(['Not listed: {0} (use --all)', countPhrase(count, noun)]));
-}
-
-function* latestEventLines(events: ClusterOverview['events'], nowMs: number, canvas: Canvas): Iterable<string> {
-  const { paint, translate } = canvas;
-  const title = paint.heading(translate(['What happened last']));
-  if (events.length === 0) yield `${title}: kafka-lab events`;
-  else yield `${title} ${paint.faint(translate(['(more: kafka-lab events)']))}`;
-  yield* eventLines(events, canvas, { isBrief: true, shownClockMs: nowMs });
-}
-
-/**
- * Texts about the whole cluster: release, clock, controller and problems.
- * @param isPast the overview is of an earlier moment
- * @param hasEffects groups or transactions fail
- */
-export function headerTexts(
-  overview: ClusterOverview,
-  { paint, translate }: Pick<Canvas, 'paint' | 'translate'>,
-  isPast = false,
-  hasEffects = false,
-): readonly string[] {
-  const { kafkaVersion, mode, clusterId, nowMs, clockMode, copy, compose, zooKeeperFailure } = overview;
-  const faults = overview.faults.filter((fault) => !isZooKeeperFault(fault));
-  const remarks = compose ? [...compose.mistakes, ...compose.notes] : [];
-  const impossibleTopics = notableImpossibleTopics(overview).filter(
-    (topic) => !remarks.some(({ kind, setting }) => kind === 'replication' && setting === topic.setting),
-  );
-  const traps = overview.internalTopicTraps ?? [];
-  const manualClock = 'Clock: {0}, stands still (kafka-lab clock advance 10s)';
-  const presentClock: Phrase = [clockMode === 'live' ? 'Clock: {0}, live' : manualClock, timeText(nowMs)];
-  const clock: Phrase = isPast ? ['Clock: {0}, as it was then', timeText(nowMs)] : presentClock;
-  return [
-    translate(['{0} ({1}), cluster {2}', paint.heading(`Kafka ${kafkaVersion}`), modeNames[mode], clusterId]),
-    translate(clock),
-    ...(copy ? [...copyTexts(copy)].map((text) => paint.warning(translate(text))) : []),
-    ...(zooKeeperFailure ? [paint.bad(translate(zooKeeperFailureText(zooKeeperFailure)))] : []),
-    copy && (copy.facts.quorum !== 'read' || copy.facts.activeController !== 'read')
-      ? translate(['{0} (assumed)', controllerText(overview, { paint, translate })])
-      : controllerText(overview, { paint, translate }),
-    ...countTexts(overview, { paint, translate }, hasEffects),
-    ...waitingTexts(overview).map((text) => paint.bad(translate(text))),
-    ...(compose ? mistakeTexts(compose) : []).map((text) => paint.bad(translate(text))),
-    ...impossibleTopics.map((topic) => paint.bad(translate(impossibleTopicText(topic)))),
-    ...traps.map((trap) => paint.bad(translate(trapText(trap)))),
-    ...catchUpTexts(overview).map((text) => translate(text)),
-    ...(overview.loadedTopics
-      ? [translate(['A producer writes to {0} while the clock moves.', overview.loadedTopics.join(', ')])]
-      : []),
-    ...reassignmentTexts(overview.reassignments ?? []).map((text) => paint.warning(translate(text))),
-    // A stale leader does not know yet that another broker was elected.
-    ...staleLeaderTexts(overview.staleLeaders ?? []).map((text) => paint.bad(translate(text))),
-    ...faults.map(({ kind, target }) => paint.warning(translate(['Fault: {0}', `${kind} ${target}`.trimEnd()]))),
-    ...Array.from(scheduledTexts(overview.scheduled ?? [], nowMs), (text) => paint.warning(translate(text))),
-  ];
-}
-
-function controllerText(
-  { controller, controllers, zooKeeperFailure }: ClusterOverview,
-  { paint, translate }: Pick<Canvas, 'paint' | 'translate'>,
-): string {
-  const nodeList = (title: 'quorum {0}' | 'observers {0}', nodes: typeof controllers): string => {
-    const names = nodes.map(({ id, process, hasExited }) =>
-      process === 'running' ? String(id) : `${id} ${translate([hasExited ? 'exited' : process])}`,
-    );
-    return names.length === 0 ? '' : `; ${translate([title, names.join(', ')])}`;
-  };
-  const voters = controllers.filter(({ votes: isVoter }) => isVoter);
-  const observers = controllers.filter(({ votes: isVoter }) => !isVoter);
-  const quorum = nodeList('quorum {0}', voters) + nodeList('observers {0}', observers);
-  if (controller.id === null) return paint.bad(translate(['Controller: none']) + quorum);
-  const quorumNode = controllers.find(({ id }) => id === controller.id);
-  const title: Phrase = [
-    quorumNode ? 'Controller: {0} (epoch {1})' : 'Controller: broker {0} (epoch {1})',
-    controller.id,
-    controller.epoch,
-  ];
-  if (controller.available) return translate(title) + quorum;
-  if (zooKeeperFailure) return paint.bad(translate(['{0}. It can decide nothing without ZooKeeper', title]));
-  const sentence =
-    quorumNode?.process === 'running'
-      ? '{0}. It runs, but has no majority: nothing can change until a controller is elected'
-      : '{0}. It does not answer: nothing can change until another controller is elected';
-  return paint.bad(translate([sentence, title]) + quorum);
-}
-
-/** False also if the partitions are healthy but clients are blocked, a link is cut, or a copy lacks partitions. */
-function looksHealthy(overview: ClusterOverview): boolean {
-  const { partitionCount, problems, lostRecords, internalTopicTraps, controller, copy, faults } = overview;
-  const hasProblems = lostRecords > 0 || Object.values(problems).some((count) => count > 0);
-  if (partitionCount === 0 || hasProblems || areClientsBlocked(overview) || internalTopicTraps) return false;
-  return controller.available && copy?.facts.topics !== 'missing' && !faults.some(({ kind }) => kind === 'cut');
-}
-
-/** The number of partitions, and their problems. Kafka's own topics appear only if they have problems. */
-function* countTexts(
-  overview: ClusterOverview,
-  { paint, translate }: Pick<Canvas, 'paint' | 'translate'>,
-  hasEffects: boolean,
-): Iterable<string> {
-  const { internal, topicCount, partitionCount } = overview;
-  const topics: Phrase = topicCount === 1 ? ['1 topic'] : ['{0} topics', topicCount];
-  const totals: Phrase = ['{0}, {1}', topics, countPhrase(partitionCount, 'partition')];
-  const problems = problemText(overview, { paint, translate });
-  if (partitionCount > 0) {
-    if (problems !== undefined) yield translate(['{0}: {1}', totals, problems]);
-    else
-      yield looksHealthy(overview) && !hasEffects
-        ? paint.good(translate(['{0}: no problems', totals]))
-        : translate(totals);
-  }
-  const internalProblems = problemText(internal, { paint, translate });
-  if (internalProblems !== undefined)
-    yield translate([
-      "Kafka's own topics, {0}: {1}",
-      countPhrase(internal.partitionCount, 'partition'),
-      internalProblems,
-    ]);
-}
-
-/** The worst problem comes first. Undefined for none. */
-function problemText(
-  { problems, lostRecords }: PartitionCounts,
-  { paint, translate }: Pick<Canvas, 'paint' | 'translate'>,
-): string | undefined {
-  const { offline, underMinIsr, underReplicated, notPreferred } = problems;
-  const texts = [
-    offline > 0 && paint.bad(translate(['{0} offline', offline])),
-    underMinIsr > 0 && paint.bad(translate(['{0} under min ISR', underMinIsr])),
-    lostRecords > 0 &&
-      paint.bad(
-        translate(['{0} lost after an acknowledgement (kafka-lab ledger)', countPhrase(lostRecords, 'record')]),
-      ),
-    underReplicated > 0 && paint.warning(translate(['{0} under-replicated', underReplicated])),
-    notPreferred > 0 && paint.warning(translate(['{0} not led by the preferred leader', notPreferred])),
-  ].filter((text) => text !== false);
-  return texts.length === 0 ? undefined : texts.join(', ');
 }
 
 /** Brokers as a table; `kafka-lab broker list` prints it too. */
@@ -336,7 +205,7 @@ function* offsetProblemLines(
 ): Iterable<string> {
   for (const { sentences } of problems.slice(0, maxOffsetProblems)) {
     const text = paint.warning(sentences.map((each) => translate(each)).join(' '));
-    yield* ['', ...(columns === undefined ? [text] : wrapWords(text, columns))];
+    yield* columns === undefined ? [text] : wrapWords(text, columns);
   }
   const unlisted = problems.slice(maxOffsetProblems);
   if (unlisted[0])
@@ -345,10 +214,12 @@ function* offsetProblemLines(
 
 function* partitionLines(
   overview: ClusterOverview,
+  { onlyProblems, server, topics }: StatusFacts,
+  layout: StatusLayout,
   canvas: Canvas,
-  { onlyProblems, server }: Advice,
 ): Iterable<string> {
-  const { brokers, partitions, partitionCount } = overview;
+  const { brokers, partitionCount } = overview;
+  const partitions = overview.partitions.slice(0, layout.partitions);
   const { paint, translate } = canvas;
   if (brokers.length === 0) {
     if (!overview.compose) yield translate(['No brokers yet. Start one with: kafka-server-start FILE']);
@@ -356,9 +227,9 @@ function* partitionLines(
   }
   if (partitionCount === 0) {
     yield translate(['No topics yet. Create one with:']);
-    const create = `  kafka-topics --bootstrap-server ${server()} --create --topic orders --partitions 3`;
+    const create = `  kafka-topics --bootstrap-server ${server()} --create --topic orders`;
     const liveCount = brokers.filter(({ state }) => state === 'alive').length;
-    const replicas = `--replication-factor ${Math.min(3, liveCount || brokers.length)}`;
+    const replicas = `--partitions 3 --replication-factor ${Math.min(3, liveCount || brokers.length)}`;
     yield* usesWindowsShell() ? [`${create} ${replicas}`] : [`${create} \\`, `    ${replicas}`];
     return;
   }
@@ -366,6 +237,10 @@ function* partitionLines(
   const remaining = partitionCount - partitions.length;
   if (remaining === 0) return;
   const count = countPhrase(remaining, 'partition');
+  if (layout.topics > 0)
+    return yield paint.faint(
+      translate(['Not listed: {0} (use --all, or name a topic: kafka-lab status {1})', count, topics[0]!.name]),
+    );
   const sentence = onlyProblems ? 'Not listed: {0} (use --all without --problems)' : 'Not listed: {0} (use --all)';
   yield paint.faint(translate([sentence, count]));
 }

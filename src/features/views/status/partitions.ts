@@ -20,6 +20,10 @@ export interface PartitionCounts {
   readonly lostRecords: number;
 }
 
+export interface TopicCounts extends PartitionCounts {
+  readonly name: string;
+}
+
 /** The offsets of a replica's log. */
 export type LogOverview = Pick<ReplicaLog, 'broker' | 'startOffset' | 'endOffset' | 'highWatermark'>;
 
@@ -64,6 +68,8 @@ export interface PartitionScope {
   readonly maxPartitions?: number;
   /** Sort only by name. By default, the partitions with the worst problems come first. */
   readonly byName?: boolean;
+  /** Gets the counts of each selected topic. They are no part of the overview, which is also JSON. */
+  readonly noteTopic?: (topic: TopicCounts) => void;
   /** Cached results of an earlier overview with the same scope. Topics that may have changed are not in it. */
   readonly overviewCache?: TopicCache<TopicPartitions>;
 }
@@ -96,6 +102,7 @@ export function overviewPartitions(view: StoredCluster, scope: PartitionScope): 
     const result = overviewCache.getOrCompute(topic, () =>
       scanTopic(view, topic, facts, isInScope ? scope : undefined),
     );
+    if (isInScope) scope.noteTopic?.({ ...result.counts, name: topic.name });
     if (isInScope) counts.addTopic(result.counts);
     else if (isInternalTopic(topic.name)) internal.addTopic(result.counts);
     roles.addAll(result.roles);

@@ -1,36 +1,60 @@
-import type { CliContext } from '../../common/command/context';
-import { fitsScreen, freeRows } from '../../common/command/printing/scrolling';
-import type { ListSizes } from './draw';
+import { noOmissions, type Omission, type Omissions, omissionOrder } from './omissions';
 
-/** The order in which the lists of `status` give up rows, each with the size at which it stops. */
-const cuts: readonly (readonly [list: keyof ListSizes, minSize: number])[] = [
-  ['groups', 5],
-  ['brokers', 9],
-  ['partitions', 6],
-  ['events', 2],
-  ['groups', 2],
-  ['partitions', 3],
-  ['events', 0],
-  ['brokers', 3],
-  ['partitions', 1],
-];
+/** How much of the status is drawn. */
+export interface StatusLayout {
+  readonly omitted: Omissions;
+  /** The number of rows in the table of topics, and in that of partitions. */
+  readonly topics: number;
+  readonly partitions: number;
+}
 
-/** Shortens the lists until the whole status fits the screen, or until each has its smallest size. */
-export function shortenedStatus(
-  context: CliContext,
-  fullSizes: ListSizes,
-  draw: (sizes: ListSizes) => readonly string[],
-  linesBelow: readonly string[],
-): readonly string[] {
-  if (!Number.isFinite(freeRows(context))) return draw(fullSizes);
-  const sizes = { ...fullSizes };
-  for (const [list] of cuts) sizes[list] = Math.min(sizes[list], freeRows(context));
-  let lines = draw(sizes);
-  for (const [list, minSize] of cuts) {
-    while (sizes[list] > minSize && !fitsScreen(context, [...lines, ...linesBelow])) {
-      sizes[list]--;
-      lines = draw(sizes);
-    }
+type Fits = (layout: StatusLayout) => boolean;
+
+/** Beside the rows of the topics, the worst partitions are examples. */
+const examplePartitions = 3;
+const worthMoreThanExamples = omissionOrder.filter((each) => each !== 'identity' && each !== 'healthyBrokers');
+
+/**
+ * The layout that shows most of what the user has asked for: all partitions, or else a row for each topic and the worst
+ * partitions. Context stays where it takes no room from these.
+ * @param whole the layout without a screen
+ * @param topicCount 0 if rows for the topics would not help
+ * @param freeRows the height of the screen
+ */
+export function fittingLayout(whole: StatusLayout, topicCount: number, freeRows: number, fits: Fits): StatusLayout {
+  const bare: StatusLayout = {
+    omitted: new Set(omissionOrder),
+    topics: Math.min(whole.topics, freeRows),
+    partitions: Math.min(whole.partitions, freeRows),
+  };
+  if (bare.partitions === whole.partitions && fits(bare)) {
+    const complete = { ...bare, omitted: noOmissions };
+    return fits(complete) ? complete : withContext(bare, omissionOrder, fits);
   }
-  return lines;
+  // One more partition is worth less than the row that says which brokers are down.
+  let layout: StatusLayout = { omitted: without(bare.omitted, 'brokers'), topics: 0, partitions: 1 };
+  if (topicCount > 0 && whole.partitions > topicCount + examplePartitions) {
+    layout = grown({ ...layout, topics: 1, partitions: 0 }, 'topics', Math.min(topicCount, freeRows), fits);
+    layout = withContext(grown(layout, 'partitions', examplePartitions, fits), worthMoreThanExamples, fits);
+  }
+  return withContext(grown(layout, 'partitions', bare.partitions, fits), worthMoreThanExamples, fits);
+}
+
+function without(omitted: Omissions, part: Omission): Omissions {
+  return new Set([...omitted].filter((each) => each !== part));
+}
+
+/** Brings back each of these parts that fits, the last one first. */
+function withContext(layout: StatusLayout, parts: readonly Omission[], fits: Fits): StatusLayout {
+  let { omitted } = layout;
+  for (const part of parts.toReversed())
+    if (omitted.has(part) && fits({ ...layout, omitted: without(omitted, part) })) omitted = without(omitted, part);
+  return { ...layout, omitted };
+}
+
+/** The layout with as many rows of a table as fit, up to `maxRows`. */
+function grown(layout: StatusLayout, table: 'topics' | 'partitions', maxRows: number, fits: Fits): StatusLayout {
+  let rows = layout[table];
+  while (rows < maxRows && fits({ ...layout, [table]: rows + 1 })) rows++;
+  return { ...layout, [table]: rows };
 }

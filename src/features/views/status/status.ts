@@ -18,14 +18,18 @@ import { suggestedServer } from '../../common/command/hints/suggestedServer';
 import { type Canvas, terminalCanvas } from '../../common/command/printing/canvas';
 import { inEnglish } from '../../common/command/printing/claimData';
 import type { FormatOption } from '../../common/command/printing/output';
-import { detailLines, fullSizes, type ListSizes, summaryLines } from './draw';
+import { fitsScreen, freeRows } from '../../common/command/printing/scrolling';
+import { statusLines } from './draw';
 import { clusterEffects } from './effects';
 import { notableRisks } from './layoutRisks';
 import { offsetProblems } from './offsetProblems';
+import { noOmissions } from './omissions';
 import { type ClusterOverview, clusterOverview } from './overview';
+import type { TopicCounts } from './partitions';
 import { withTimerPlan } from './scheduled';
-import { shortenedStatus } from './screen';
+import { fittingLayout, type StatusLayout } from './screen';
 import { selectedEvents } from './selectedEvents';
+import { summarizedTopics } from './topicTable';
 
 /** The maximum number of listed partitions, except with --all, a topic or --format json. */
 const maxListed = 60;
@@ -64,7 +68,9 @@ export async function printStatus(
     const showAll = all || selection || format === 'json';
     // JSON output is never translated.
     const translate = format === 'json' ? english : canvas.translate;
+    const topics: TopicCounts[] = [];
     const whole = clusterOverview(view, {
+      noteTopic: (each) => topics.push(each),
       partition: selection?.partition?.partition,
       ...(hasTopic && { hasTopic }),
       ...(!showAll && { maxPartitions: maxListed }),
@@ -89,24 +95,25 @@ export async function printStatus(
         file: context.path,
       });
     else {
-      const advice = {
+      const facts = {
         onlyProblems: problems === true,
         server: () => suggestedServer(view),
         offsetProblems: offsets,
         effects,
         risks,
+        // The user who names a topic has asked for its partitions.
+        topics: selection && topics.length === 1 ? [] : summarizedTopics(topics),
+        notEnforced: notEnforced.length > 0 ? notEnforcedLines(notEnforced, canvas) : [],
       };
       const events = overview.events.map((each) => withTimerPlan(view, each, canvas.translate));
-      const summary = [...summaryLines(overview, canvas, advice)];
-      const details = (sizes?: ListSizes) => [
-        ...detailLines({ ...overview, events }, canvas, advice, sizes),
-        ...(notEnforced.length > 0 ? ['', ...notEnforcedLines(notEnforced, canvas)] : []),
-      ];
+      const isCut = !showAll && !problems && overview.partitionCount > maxListed;
+      const topicRows = isCut ? Math.min(facts.topics.length, maxListed) : 0;
+      const layout = { omitted: noOmissions, topics: topicRows, partitions: overview.partitions.length };
+      const draw = (each: StatusLayout) => statusLines({ ...overview, events }, facts, each, canvas);
       const hint = clusterLines(context, canvas);
-      // The end of the output is always on the screen, so the summary is there.
-      const draw = (sizes?: ListSizes) => [...details(sizes), '', ...summary];
-      const isWhole = all || options.topic;
-      for (const line of isWhole ? draw() : shortenedStatus(context, fullSizes(overview), draw, hint))
+      const rows = all || options.topic ? Number.POSITIVE_INFINITY : freeRows(context);
+      const fits = (each: StatusLayout) => fitsScreen(context, [...draw(each), ...hint]);
+      for (const line of draw(Number.isFinite(rows) ? fittingLayout(layout, facts.topics.length, rows, fits) : layout))
         context.out(line);
       hint.forEach(context.err);
     }

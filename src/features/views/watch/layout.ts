@@ -3,9 +3,13 @@ import type { Phrase } from '../../../base/text/phrase';
 import { timeText } from '../../../base/text/timeText';
 import type { Canvas } from '../../common/command/printing/canvas';
 import { urgencyOf } from '../status/brokers';
-import { brokerTable, groupTable, headerTexts } from '../status/draw';
+import { brokersInShort, brokerTable, groupTable } from '../status/draw';
 import { type EventOverview, eventLine, eventLines } from '../status/events';
+import { noOmissions, type Omissions } from '../status/omissions';
+import type { ClusterOverview } from '../status/overview';
 import { partitionTable } from '../status/partitionTable';
+import { headerTexts } from '../status/summary';
+import { topicTable } from '../status/topicTable';
 import type { HistoryPosition } from './historyReplay';
 import type { ScreenData } from './screenData';
 import type { ViewOptions } from './viewOptions';
@@ -19,26 +23,24 @@ export interface Size {
 /** Colours and language. */
 export type TextStyle = Pick<Canvas, 'paint' | 'translate'>;
 
-type Content = Pick<ScreenData, 'overview' | 'position' | 'alerts' | 'logLines'>;
+type Content = Pick<ScreenData, 'overview' | 'topicCounts' | 'position' | 'alerts' | 'logLines'>;
 
 /** A part of the screen, such as the table of brokers. */
 interface Part {
   /** All lines, not shortened. */
   readonly lines: readonly string[];
-  /** The fraction of the available height that this part gets if the parts do not all fit on the screen. */
-  readonly share: number;
-  /** The height that shows all its failures. The log lines make room for it. */
-  readonly urgentHeight?: number;
+  /** With fewer lines, the part would say nothing. */
+  readonly minHeight: number;
+  /** The height that shows what matters most, such as all failed brokers. */
+  readonly urgentHeight: number;
   /** Returns at most `height` lines: the most important rows, and the number of hidden rows. */
   readonly shortenTo: (height: number) => readonly string[];
 }
 
-interface TableOptions<T> extends Pick<Part, 'share'> {
-  /** The number of rows, including those that were not read from the cluster. */
-  readonly totalCount?: number;
-  /** The rows in the order in which they are kept if the table must be shortened. */
-  readonly byPriority?: readonly T[];
-}
+/** From top to bottom. */
+const partNames = ['brokers', 'partitions', 'groups', 'events', 'logs'] as const;
+type PartName = (typeof partNames)[number];
+type Parts = Readonly<Record<PartName, Part>>;
 
 /** From this width on, each event is drawn on one line. */
 const wideColumns = 120;
@@ -48,6 +50,8 @@ const narrowColumns = 100;
 const tallRows = 30;
 /** Minimum height of a table: its header, one row, and the line with the number of hidden rows. */
 const minHeight = 3;
+/** The lines that the header, the titles of the tables and a few events take. */
+const contextRows = 12;
 
 /**
  * Draws the cluster as a whole screen. The last line explains the keyboard keys. If there is not enough room, parts get
@@ -58,10 +62,17 @@ export function screenLines(content: Content, options: ViewOptions, style: TextS
   const head = headerLines(content, style, size);
   const gap = rows >= tallRows ? 1 : 0;
   const height = rows - 1 - head.length;
-  const parts = partsOf(content, options.scrollOffset, { ...style, columns, isNarrow: columns < narrowColumns });
+  const canvas = { ...style, columns, isNarrow: columns < narrowColumns };
+  const parts: Parts = {
+    brokers: brokerPart(content.overview, canvas),
+    partitions: partitionPart(content, options.scrollOffset, height - 1 - 2 * gap, canvas),
+    groups: tablePart(content.overview.groups, (subset) => groupTable(subset, canvas), canvas),
+    events: eventPart(content.overview, canvas),
+    logs: logPart(content.logLines, canvas),
+  };
   const heights = partHeights(parts, height, gap);
-  const lines = parts.flatMap((part, index) => {
-    const lineCount = heights[index]!;
+  const lines = partNames.flatMap((name) => {
+    const [part, lineCount] = [parts[name], heights[name]];
     if (lineCount === 0) return [];
     return [
       ...Array<string>(gap).fill(''),
@@ -73,37 +84,69 @@ export function screenLines(content: Content, options: ViewOptions, style: TextS
   return [...body, ...rest, footerLine(options, content.position, style)];
 }
 
-/**
- * The parts from top to bottom: brokers, partitions, groups, events, log lines.
- * @param scrollOffset the number of partitions above the first visible one. They are not in `overview.partitions`
- */
-function partsOf({ overview, logLines }: Content, scrollOffset: number, canvas: Canvas): readonly Part[] {
-  const { brokers, partitions, partitionCount, groups } = overview;
-  const table = <T>(
-    items: readonly T[],
-    draw: (items: readonly T[]) => Iterable<string>,
-    { share, totalCount = items.length, byPriority = items }: TableOptions<T>,
-  ): Part => ({
-    lines: totalCount === 0 ? [] : withMoreLine([...draw(items)], totalCount - items.length, canvas),
-    share,
-    shortenTo: (height) => truncatedTable(byPriority, draw, height, totalCount, canvas),
-  });
-  const byPriority = brokers.toSorted((one, other) => urgencyOf(other) - urgencyOf(one));
-  const brokerPart = table(brokers, (subset) => brokerTable(subset, canvas), { share: 0.2, byPriority });
-  const healthyCount = brokers.filter((broker) => urgencyOf(broker) === 0).length;
-  return [
-    // One line counts the hidden brokers.
-    { ...brokerPart, urgentHeight: brokerPart.lines.length - Math.max(0, healthyCount - 1) },
-    partitionCount === 0
-      ? { lines: [canvas.translate(['No topics yet.'])], share: 0, shortenTo: () => [] }
-      : table(partitions, (subset) => partitionTable(subset, brokers, canvas), {
-          share: 0.4,
-          totalCount: Math.max(0, partitionCount - scrollOffset),
-        }),
-    table(groups, (subset) => groupTable(subset, canvas), { share: 0.15 }),
-    eventPart(overview, canvas),
-    logPart(logLines, canvas),
+/** @param totalCount the number of rows, including those that were not read from the cluster */
+function tablePart<T>(
+  items: readonly T[],
+  draw: (items: readonly T[]) => Iterable<string>,
+  style: TextStyle,
+  totalCount = items.length,
+): Part {
+  return {
+    lines: totalCount === 0 ? [] : withMoreLine([...draw(items)], totalCount - items.length, style),
+    minHeight,
+    urgentHeight: minHeight + 1,
+    shortenTo: (height) => truncatedTable(items, draw, height, totalCount, style),
+  };
+}
+
+/** Brokers without room for a row share one line. */
+function brokerPart({ brokers }: ClusterOverview, canvas: Canvas): Part {
+  const byUrgency = brokers.toSorted((one, other) => urgencyOf(other) - urgencyOf(one));
+  const failedCount = brokers.filter((broker) => urgencyOf(broker) > 0).length;
+  const withRows = (count: number): readonly string[] => [
+    ...(count > 0 ? brokerTable(byUrgency.slice(0, count), canvas) : []),
+    ...(count < brokers.length ? [brokersInShort(byUrgency.slice(count), count > 0, canvas)] : []),
   ];
+  const shortenTo = (height: number): readonly string[] => {
+    let count = Math.min(failedCount, height);
+    while (count > 0 && withRows(count).length > height) count--;
+    // A table for one of several failed brokers would only split their list.
+    return withRows(count === 1 && failedCount > 1 ? 0 : count);
+  };
+  const lines = brokers.length === 0 ? [] : [...brokerTable(brokers, canvas)];
+  return { lines, minHeight: 1, urgentHeight: withRows(failedCount).length, shortenTo };
+}
+
+/**
+ * All partitions if they fit. Otherwise a row for each topic, and the worst partitions.
+ * @param scrollOffset the number of partitions above the first visible one. They are not in `overview.partitions`
+ * @param maxHeight the lines that the part can get at most
+ */
+function partitionPart(
+  { overview, topicCounts }: Content,
+  scrollOffset: number,
+  maxHeight: number,
+  canvas: Canvas,
+): Part {
+  const { brokers, partitions, partitionCount } = overview;
+  if (partitionCount === 0)
+    return { lines: [canvas.translate(['No topics yet.'])], minHeight: 1, urgentHeight: 1, shortenTo: () => [] };
+  const totalCount = Math.max(0, partitionCount - scrollOffset);
+  const list = tablePart(partitions, (subset) => partitionTable(subset, brokers, canvas), canvas, totalCount);
+  if (list.lines.length <= maxHeight || topicCounts.length === 0) return { ...list, urgentHeight: list.lines.length };
+  const topics = tablePart(
+    topicCounts.slice(0, maxHeight),
+    (subset) => topicTable(subset, canvas),
+    canvas,
+    topicCounts.length,
+  );
+  const shortenTo = (height: number): readonly string[] => {
+    const listHeight = height - topics.lines.length;
+    if (listHeight < 0) return topics.shortenTo(height);
+    return listHeight < minHeight ? topics.lines : [...topics.lines, ...list.shortenTo(listHeight)];
+  };
+  const urgentHeight = topics.lines.length + minHeight + 2;
+  return { lines: [...topics.lines, ...list.lines], minHeight, urgentHeight, shortenTo };
 }
 
 /** The last important lines of all nodes' logs, each with its node. */
@@ -116,13 +159,14 @@ function logPart(logLines: Content['logLines'], { paint, translate }: Canvas): P
   const heading = paint.heading(translate(['Last log lines (for the full log of a node: kafka-lab log ID)']));
   return {
     lines: lines.length === 0 ? [] : [heading, ...lines],
-    share: 0.15,
+    minHeight,
+    urgentHeight: minHeight,
     shortenTo: (height) => [heading, ...lines.slice(1 - height)],
   };
 }
 
 /** The latest events, oldest first. */
-function eventPart({ events, nowMs }: Content['overview'], canvas: Canvas): Part {
+function eventPart({ events, nowMs }: ClusterOverview, canvas: Canvas): Part {
   const { paint, translate, columns = 0 } = canvas;
   const draw = (subset: readonly EventOverview[]) => [
     paint.heading(translate(['What happened last'])),
@@ -137,7 +181,7 @@ function eventPart({ events, nowMs }: Content['overview'], canvas: Canvas): Part
     }
     return draw(events.slice(-1)).slice(0, height);
   };
-  return { lines: events.length === 0 ? [] : draw(events), share: 0.25, shortenTo };
+  return { lines: events.length === 0 ? [] : draw(events), minHeight, urgentHeight: minHeight + 1, shortenTo };
 }
 
 /** The rows of a table that fit into `height` lines, and a line with the number of hidden rows. */
@@ -159,48 +203,57 @@ function withMoreLine(lines: readonly string[], rest: number, { paint, translate
   return rest > 0 ? [...lines, paint.faint(translate(['... {0} more', rest]))] : lines;
 }
 
-/**
- * Indices into the result of `partsOf`, the least important part first: log lines, groups, events, brokers, partitions.
- * A less important part disappears earlier, and gets spare lines later.
- */
-const leastImportantFirst = [4, 2, 3, 0, 1] as const;
+/** The order in which the parts grow, and the height to which each may grow then. A number is a share of the screen. */
+const growth: readonly (readonly [PartName, 'min' | 'urgent' | number])[] = [
+  ['partitions', 'min'],
+  ['brokers', 'min'],
+  ['partitions', 'urgent'],
+  ['brokers', 'urgent'],
+  ['groups', 'urgent'],
+  ['events', 'urgent'],
+  ['brokers', 0.25],
+  ['partitions', 0.5],
+  ['groups', 0.15],
+  ['events', 0.25],
+  ['logs', 0.15],
+  ['partitions', 1],
+  ['brokers', 1],
+  ['groups', 1],
+  ['events', 1],
+  ['logs', 1],
+];
 
 /** How many lines each part gets, 0 for a hidden part. `gap` is the number of empty lines before each part. */
-function partHeights(parts: readonly Part[], height: number, gap: number): readonly number[] {
-  const needs = parts.map(({ lines }) => lines.length);
-  const sum = (numbers: readonly number[]) => numbers.reduce((all, each) => all + each + (each > 0 ? gap : 0), 0);
-  // Give each part its minimum, then its share. Then take back the lines that do not fit, and distribute spare lines.
-  const minimums = needs.map((need) => Math.min(need, minHeight));
-  for (const index of leastImportantFirst) if (sum(minimums) > height) minimums[index] = 0;
-  const heights = minimums.map((lineCount, index) =>
-    lineCount === 0 ? 0 : Math.max(lineCount, Math.min(needs[index]!, Math.floor(parts[index]!.share * height))),
-  );
-  for (const index of leastImportantFirst)
-    heights[index]! -= Math.min(heights[index]! - minimums[index]!, Math.max(0, sum(heights) - height));
-  const growTo = (targets: readonly number[]): void => {
-    for (const index of leastImportantFirst.toReversed())
-      if (heights[index]! > 0)
-        heights[index]! += Math.max(0, Math.min(targets[index]! - heights[index]!, height - sum(heights)));
-  };
-  const urgentHeights = parts.map(({ urgentHeight = 0 }) => urgentHeight);
-  growTo(urgentHeights);
-  if (urgentHeights.some((urgent, index) => heights[index]! < urgent)) {
-    heights[leastImportantFirst[0]] = 0;
-    growTo(urgentHeights);
+function partHeights(parts: Parts, height: number, gap: number): Readonly<Record<PartName, number>> {
+  const heights = { brokers: 0, partitions: 0, groups: 0, events: 0, logs: 0 };
+  let freeLines = height;
+  for (const [name, limit] of growth) {
+    const { lines, minHeight, urgentHeight, shortenTo } = parts[name];
+    const wanted =
+      typeof limit === 'number' ? Math.floor(limit * height) : { min: minHeight, urgent: urgentHeight }[limit];
+    const ownGap = heights[name] === 0 ? gap : 0;
+    const offered = Math.min(wanted, lines.length, heights[name] + freeLines - ownGap);
+    if (offered <= heights[name] || offered < Math.min(minHeight, lines.length)) continue;
+    // A part may have no use for some of the lines.
+    const used = offered === lines.length ? offered : Math.max(heights[name], shortenTo(offered).length);
+    freeLines -= used - heights[name] + ownGap;
+    heights[name] = used;
   }
-  growTo(needs);
   return heights;
 }
 
 /**
- * The header: texts about the whole cluster, several on a line if they fit. It may use a third of the screen, or two
- * lines if that is more. Excess lines are cut from its top. `position` is set only while the screen shows the past.
+ * The header: texts about the whole cluster, several on a line if they fit. It may use a third of the screen, or a
+ * quarter of a crowded one, and at least two lines. Excess lines are cut from its top.
+ * `position` is set only while the screen shows the past.
  */
 export function headerLines(
   { overview, position, alerts }: Content,
   style: TextStyle,
   { columns, rows }: Size,
 ): readonly string[] {
+  const isCrowded = overview.partitionCount + overview.brokers.length + contextRows > rows;
+  const omitted: Omissions = isCrowded ? new Set(['identity', 'preferredLeaders']) : noOmissions;
   const lines: string[] = [];
   const separator = '   ';
   // A screen with few rows shows only the alerts that fire.
@@ -208,13 +261,13 @@ export function headerLines(
     if (isFiring) return [style.paint.bad(style.translate(['ALERT {0} {1}', name, value]))];
     return rows >= tallRows ? [style.paint.faint(`${name} ${value}`)] : [];
   });
-  for (const text of [...headerTexts(overview, style, position !== undefined), ...alertTexts]) {
+  for (const text of [...headerTexts(overview, style, { isPast: position !== undefined, omitted }), ...alertTexts]) {
     const last = lines.at(-1);
     if (last !== undefined && displayWidth(last) + displayWidth(text) + separator.length <= columns)
       lines[lines.length - 1] = `${last}${separator}${text}`;
     else lines.push(...wrapWords(text, columns));
   }
-  return lines.slice(-Math.max(2, Math.floor(rows / 3)));
+  return lines.slice(-Math.max(2, Math.floor(rows / (isCrowded ? 4 : 3))));
 }
 
 function footerLine(

@@ -6,13 +6,17 @@ import { dueEvents } from '../../../sim/timers/dueEvents';
 import { type Alert, alertsOf } from '../status/alerts';
 import { lastEvents } from '../status/events';
 import { type ClusterOverview, clusterOverview } from '../status/overview';
+import type { TopicCounts } from '../status/partitions';
 import { withTimerPlan } from '../status/scheduled';
+import { summarizedTopics } from '../status/topicTable';
 import { type HistoryPosition, type HistoryReplay, moveInHistory } from './historyReplay';
 import type { ScreenInfo, ViewOptions } from './viewOptions';
 
 /** The cluster as the screen shows it: now, or at an earlier moment. */
 export interface ScreenData extends Pick<ScreenInfo, 'topics' | 'lastOffset'> {
   readonly overview: ClusterOverview;
+  /** See `summarizedTopics`. */
+  readonly topicCounts: readonly TopicCounts[];
   readonly alerts: readonly Alert[];
   /** The last important lines of the nodes' log files. */
   readonly logLines: readonly TailLine[];
@@ -42,7 +46,9 @@ export function readScreenData(
   // The user has paused at the history offset `untilOffset`, or wants to move through the history by `chapters`.
   const position = untilOffset === undefined && chapters === 0 ? undefined : moveInHistory(view, untilOffset, chapters);
   const shownView = position ? replay.at(view, position.offset) : view;
+  const topics: TopicCounts[] = [];
   const overview = clusterOverview(shownView, {
+    noteTopic: (each) => topics.push(each),
     ...(topicFilter !== '' && { hasTopic: (name: string) => name.includes(topicFilter) }),
     byName, // Sorts by name instead of the worst partitions first.
     maxPartitions: scrollOffset + rows,
@@ -54,6 +60,9 @@ export function readScreenData(
       partitions: overview.partitions.slice(scrollOffset),
       events: lastEvents(view, rows, translate, position?.offset).map((event) => withTimerPlan(view, event, translate)),
     },
+    // The user who selects a topic, sorts or scrolls has asked for partitions.
+    topicCounts:
+      (topicFilter !== '' && topics.length === 1) || byName || scrollOffset > 0 ? [] : summarizedTopics(topics),
     alerts: alertsOf(shownView),
     logLines: nodeLogTail?.linesAt(view, position?.offset) ?? [],
     position,

@@ -32,10 +32,15 @@ const overviewOf = (scope: OverviewScope = {}): ClusterOverview =>
 /** The lines of a screen with this size. Checks the width of every line, except for events (they have a date). */
 async function screen(overview: ClusterOverview, columns: number, rows: number, options = initialOptions) {
   const paintAndLanguage = { paint: await loadPaint(undefined), translate: english };
-  const lines = screenLines({ overview, position: undefined, alerts: [], logLines: [] }, options, paintAndLanguage, {
-    columns,
-    rows,
-  });
+  const lines = screenLines(
+    { overview, topicCounts: [], position: undefined, alerts: [], logLines: [] },
+    options,
+    paintAndLanguage,
+    {
+      columns,
+      rows,
+    },
+  );
   expect(lines).toHaveLength(rows);
   for (const line of lines)
     if (!line.includes('  2026-')) expect(displayWidth(line), line).toBeLessThanOrEqual(columns);
@@ -68,11 +73,28 @@ describe('the screen', () => {
   test('hides log lines before a failed broker, and shows the newest failure first', async () => {
     await console.ok('kafka-lab broker kill 2', 'kafka-lab clock advance 3s');
     const logLines = Array(2).fill({ timeMs: 0, node: 3, level: 'WARN', message: 'Connection failed' });
-    const content = { overview: overviewOf(), position: undefined, alerts: [], logLines };
+    const content = { overview: overviewOf(), topicCounts: [], position: undefined, alerts: [], logLines };
     const style = { paint: await loadPaint(undefined), translate: english };
     const shown = (rows: number) => screenLines(content, initialOptions, style, { columns: 80, rows }).join('\n');
     expect(shown(24)).toMatch(/^2 +killed.*\n1 +killed/m);
     expect(shown(50)).toContain('Last log lines');
+  });
+
+  test('gives each topic a row if the partitions do not fit, and a selected topic all its partitions', async () => {
+    await console.ok('kafka-topics --bootstrap-server localhost:9093 --create --topic big --partitions 48');
+    const style = { paint: await loadPaint(undefined), translate: english };
+    const shown = (rows: number, options: ViewOptions) => {
+      const content = console.withSession((session) =>
+        session.read((view) => readScreenData(view, new HistoryReplay(), options, rows)),
+      );
+      return screenLines(content, options, style, { columns: 80, rows }).join('\n');
+    };
+    for (const rows of [10, 24]) {
+      expect(shown(rows, initialOptions)).toMatch(/^broken +10 +2 .*\nbig +48 .*\nquiet +2 /m);
+      expect(shown(rows, initialOptions)).toMatch(/^1 +killed|^Brokers: 1 killed/m);
+    }
+    expect(shown(18, { ...initialOptions, topic: 'broken' }).match(/^broken-\d /gm)).toHaveLength(10);
+    expect(shown(24, { ...initialOptions, scrollOffset: 1 })).not.toContain('Topic ');
   });
 
   test('shows no empty table', async () => {

@@ -1,6 +1,6 @@
-import { spawnSync } from 'node:child_process';
 import { createRequire } from 'node:module';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { spawnSync } from '../../../childProcess.mjs';
 
 const { createCluster } = createRequire(import.meta.url)('kafka-lab');
 
