@@ -567,8 +567,9 @@ describe('the folders of src', () => {
 
   /** A release of Kafka or ZooKeeper, or the name of a profile, as a string in the code. */
   const versionLiteral = /'[2-4]\.\d+(?:[-. ][^']*)?'/g;
+  // oldEffects.ts names the releases of kafka-lab itself.
   const mayNameVersions =
-    /^(?:base\/profiles\/|kafka\/parsing\/toolVersion\.ts|kafka\/(?:clients|tools)\/(?:[^/]+\/)?versions\.ts)/;
+    /^(?:base\/(?:profiles\/|oldEffects)|kafka\/(?:parsing\/toolVersion|(?:clients|tools)\/(?:[^/]+\/)?versions)\.ts)/;
   const withoutComments = (text: string) => text.replaceAll(/\/\*[\s\S]*?\*\/|\/\/[^\n]*/g, '');
   const versionsIn = (text: string) => withoutComments(text).match(versionLiteral)?.length ?? 0;
 

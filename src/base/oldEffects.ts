@@ -165,6 +165,10 @@ export const oldEffects = {
   followersKeepUpWithAnyLoad: '1.13.0',
   /** Without max.in.flight.requests.per.connection, a producer has one batch of a partition in flight. */
   producerDefaultsToOneRequest: '1.13.0',
+  /** A consumer's --timeout-ms moves a live clock also if the cluster has nothing pending. */
+  idleConsumerMovesLiveClock: '1.13.0',
+  /** After `replication stepwise`, the real time of a live clock lets the followers fetch. */
+  realTimeRunsFetchSteps: '1.13.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

@@ -10,7 +10,7 @@ import { example } from './help';
 
 const modeDescriptions = {
   manual: 'stop the clock; it then moves only when a command moves it',
-  script: 'like manual, but sleep in a script moves the clock at once, and date shows it',
+  script: 'like manual, but sleep in a script moves it, and date shows it. A plain shell needs env --clock',
   live: 'let the clock follow the wall clock',
 } as const;
 

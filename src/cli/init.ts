@@ -57,7 +57,11 @@ export function addInitCommand(program: Command, context: CliContext): void {
     )
     .option('--combined', 'KRaft: every broker is also a controller (process.roles=broker,controller)')
     .option('--dynamic-quorum', 'KRaft: you can add and remove voters (kraft.version 1, KIP-853)')
-    .option('--seed <n>', 'make the output repeatable; the clock is then manual and starts at a fixed time', seedNumber)
+    .option(
+      '--seed <n>',
+      'make the output repeatable; the clock is then a script clock, and starts at a fixed time',
+      seedNumber,
+    )
     .addOption(
       new Option(
         '--clock <mode>',

@@ -24,7 +24,7 @@ export function addReplicationCommand(program: Command, context: CliContext): vo
     .addHelpText('after', example('kafka-lab replication show orders-0'))
     .action((argument: TopicPattern, options: FormatOption) => showReplication(context, argument, options));
   for (const [mode, description] of [
-    ['stepwise', 'let followers fetch one by one: at each kafka-lab clock step, or after replica.fetch.wait.max.ms'],
+    ['stepwise', 'let followers fetch one by one: at each kafka-lab clock step, or when a command moves the clock'],
     ['settled', 'let followers fetch immediately, as in a new cluster'],
   ] as const) {
     replication

@@ -12,12 +12,10 @@ const server = '--bootstrap-server localhost:9094';
 const compared = commands.filter((name) => name !== 'env' && !longRunning.includes(name));
 
 /** Without a seed, these commands choose by chance. */
+const needsSeed = /^kafka-lab (?:drill start|lab start|share --drill|practice(?! (?:list|status|check|answer|hint)))/;
+const isOfRound = /^kafka-lab practice (?:solution|next|skip|reset|quit)/;
 const seeded = (line: string) =>
-  /^kafka-lab (?:drill start|practice(?! (?:list|status|hint|sol|skip|reset|quit|answer|check|next))|lab start|share --drill)/.test(
-    line,
-  ) && !line.includes('--seed')
-    ? `${line} --seed 1`
-    : line;
+  needsSeed.test(line) && !isOfRound.test(line) && !line.includes('--seed') ? `${line} --seed 1` : line;
 
 /** A terminal gets this text as a formatted page, and a pipe gets its Markdown. */
 const isDocument = (line: string) => /learn --(?:summary|real-cluster)/.test(line);
@@ -36,9 +34,16 @@ async function expectSameWords(setUp: readonly string[], lines: readonly string[
   onTestFinished(() => {
     for (const each of [sandbox, saved]) each.remove();
   });
-  const environment = { NO_COLOR: '1', PAGER: '', LC_ALL: '', LANG: locale, XDG_DATA_HOME: join(sandbox.folder, 'data') };
+  const environment = {
+    NO_COLOR: '1',
+    PAGER: '',
+    LC_ALL: '',
+    LANG: locale,
+    XDG_DATA_HOME: join(sandbox.folder, 'data'),
+  };
   // Without input, a command asks no question. Hints and reports go to standard error.
-  const script = `{ ${lines.map((line) => `${line}\necho "exit code $?"`).join('\n')}\n} </dev/null 2>/dev/null`;
+  const commands = lines.map((line) => `${line}\necho "exit code $?"`).join('\n');
+  const script = `{ ${commands}\n} </dev/null 2>/dev/null`;
   sandbox.shell(`{ ${setUp.filter(Boolean).join('\n')}\n} >/dev/null 2>&1; true`, environment);
   const names = () => readdirSync(sandbox.folder).filter((name) => name !== 'path');
   const kept = names();
@@ -47,7 +52,9 @@ async function expectSameWords(setUp: readonly string[], lines: readonly string[
   for (const name of names()) rmSync(join(sandbox.folder, name), { recursive: true });
   for (const name of kept) cpSync(join(saved.folder, name), join(sandbox.folder, name), { recursive: true });
   const shown = await sandbox.onTerminal(`stty cols 400 rows 3000; ${script}`, [], { ...environment, SHELL: 'bash' });
-  expect(wordsOf(shown).join('\n')).toBe(wordsOf(piped).join('\n'));
+  // Each sitting of an exam has its own order of choices.
+  const order = lines.some((line) => line.includes('exam start')) ? (words) => words.toSorted() : (words) => words;
+  expect(order(wordsOf(shown)).join('\n')).toBe(order(wordsOf(piped)).join('\n'));
   return piped;
 }
 

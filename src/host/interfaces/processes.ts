@@ -178,6 +178,8 @@ export interface Processes {
   handleSignals(): Promise<void>;
   /** Runs `cleanUp` before a signal such as Ctrl-C ends the process. Returns a function that cancels this. */
   beforeSignalEnd(cleanUp: () => void): () => Promise<void>;
+  /** Whether a shell has made this process a job, as it does for a typed command. Undefined if that is unknown. */
+  isOwnJob?(): boolean | undefined;
   /** The script that has given a command this PATH. */
   scriptOnPath?(path: string): BashScript | undefined;
   /** Undefined if no other process is starting a server. Otherwise it resolves when all these starts are over. */
@@ -197,6 +199,8 @@ export interface ProgramSupport {
   readonly delimiter: string;
   isExecutable(path: string): boolean;
   writeClockPrograms(pathFolder: string, launcher: string, shellId: number | undefined): void;
+  /** Fills a new folder with programs that refuse to reach other computers. */
+  writeRefusingStandIns(folder: string, language: string | undefined): void;
   guardDocker(folder: string, pathFolder: string, launcher: string): DockerOnPath;
 }
 

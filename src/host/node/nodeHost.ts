@@ -10,6 +10,7 @@ import type { Shell } from '../interfaces/shell';
 import { ensureCompanion, runCompanion } from './companion';
 import { nodeAlgorithms } from './nodeAlgorithms';
 import { nodeFiles } from './nodeFiles';
+import { isOwnJob } from './processList';
 import { captureProgram, onSuddenEnd, runProgram } from './programs';
 import {
   forgetProcessStates,
@@ -140,6 +141,7 @@ const processes: Processes = {
       if (isWindows) closeAllConnections();
       cleanUp();
     }),
+  isOwnJob: () => isOwnJob(),
   scriptOnPath: (path) => scriptOnPath(path),
   startingServers: () => (isWindows ? undefined : startingServers()),
   programSupport: () => programSupport,

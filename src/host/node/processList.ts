@@ -105,6 +105,18 @@ function processAt(path: string): ListedProcess | undefined {
   };
 }
 
+/** An interactive shell gives each typed command a process group, but a script keeps its commands in its own. */
+export function isOwnJob(): boolean | undefined {
+  const [own, parents] = [process.pid, process.ppid].map(groupOf);
+  return own && parents ? own !== parents : undefined;
+}
+
+function groupOf(id: number): string | undefined {
+  const text = readProc(`${id}/stat`);
+  if (text) return text.slice(text.lastIndexOf(')') + 2).split(' ')[2];
+  return spawnSync('/bin/ps', ['-o', 'pgid=', '-p', `${id}`], { encoding: 'utf8' }).stdout?.trim();
+}
+
 export function processesFromPs(): readonly ListedProcess[] {
   const columns = ['pid', 'ppid', 'uid', 'etime', 'stat', 'command'].flatMap((name) => ['-o', `${name}=`]);
   // The command lines of Java programs can exceed Node's default limit together.

@@ -67,6 +67,11 @@ export class ShellSession {
     if (this.state.isInteractive) this.state.options.add('expand_aliases');
   }
 
+  /** Whether `set -e` is on. */
+  get stopsAtFailure(): boolean {
+    return this.state.options.has('errexit');
+  }
+
   /** The host's path of the working directory. */
   get folder(): string {
     return this.state.folder;

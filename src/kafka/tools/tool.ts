@@ -68,6 +68,8 @@ export interface ToolContext {
   waitsInRealTime: boolean;
   /** Whether another process has changed the cluster since the last call. */
   hasChanged(): boolean;
+  /** Whether a wait of this length would only leave a live clock ahead of the real time. */
+  isWaitPointless(ms: number): Waiting<boolean>;
   /** Whether the cluster's clock moves only by commands. */
   readonly isClockManual: boolean;
   /** False in a lab file and in `cluster.run`, where a pause ends the tool. */

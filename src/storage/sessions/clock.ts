@@ -10,7 +10,10 @@ export interface ClockState {
   readonly mode: ClockMode;
   /** Cluster time, ms since the epoch. */
   readonly nowMs: number;
-  /** The real time (ms) at which the cluster time was `nowMs`. */
+  /**
+   * The real time (ms) at which the cluster time was `nowMs`. While a script clock keeps a failure from being noticed,
+   * it is the real time at which a real cluster would have reached `nowMs`.
+   */
   readonly wallMs: number;
 }
 

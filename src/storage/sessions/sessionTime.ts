@@ -41,7 +41,8 @@ export class SessionTime {
     // If the clock has stopped at the time in the file, the endless events may be due already. So run no events.
     if (this.stoppedAtMs === clock.nowMs) return true;
     try {
-      writer.advanceTo(this.currentMs(clock));
+      if (clock.mode === 'live') writer.followRealTime(this.currentMs(clock));
+      else writer.advanceTo(this.currentMs(clock));
       return true;
     } catch (error) {
       if (!(error instanceof EndlessEventsError) || this.stoppedAtMs !== undefined) throw error;

@@ -1,4 +1,5 @@
 import { caughtSignal, DeadlineReached, type TimeLimit } from '../../base/deadline';
+import { hasOldEffect } from '../../base/oldEffects';
 import { awaited, type Waiting } from '../../base/waiting';
 import type { ScriptTurns, ScriptWaits } from '../../host/interfaces/processes';
 import { currentCommand } from '../../host/process/commandState';
@@ -100,6 +101,17 @@ export class Waits implements ClockWaits {
   /** Whether another job may act within this time. */
   *hasOtherJobs(withinMs: number): Waiting<boolean> {
     return (yield* this.giveWay()) < withinMs;
+  }
+
+  /**
+   * Whether a wait of this length would only leave a live clock ahead of the real time, because nothing can happen
+   * during or after it.
+   */
+  *isWaitPointless(ms: number): Waiting<boolean> {
+    const { view } = this.clock.store;
+    if (view.meta('clockMode') !== 'live' || hasOldEffect(view, 'idleConsumerMovesLiveClock')) return false;
+    if (this.leftMs <= ms || view.loads().length > 0) return false;
+    return !(yield* this.hasOtherJobs(ms)) && this.clock.settle(0);
   }
 
   /** Whether the command may work in rounds with pauses between them. In a link it does so only if it did before. */

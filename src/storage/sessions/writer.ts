@@ -128,6 +128,11 @@ export class TransactionWriter {
     return this.emittedCount > 0;
   }
 
+  /** Lets real time pass. Stepwise followers wait meanwhile, because a person reads the screen between their steps. */
+  followRealTime(presentMs: number): void {
+    this.advanceUntil(() => false, presentMs, { skipsFetchSteps: !hasOldEffect(this.view, 'realTimeRunsFetchSteps') });
+  }
+
   advanceTo(targetMs: number): void {
     this.advanceUntil(() => false, targetMs);
   }
@@ -136,9 +141,10 @@ export class TransactionWriter {
    * Runs due events until `done` is true, and then returns true. If `done` stays false up to `limitMs`, it moves the
    * clock to `limitMs` and returns false.
    */
-  advanceUntil(done: (view: ClusterView) => boolean, limitMs: number): boolean {
+  advanceUntil(done: (view: ClusterView) => boolean, limitMs: number, { skipsFetchSteps = false } = {}): boolean {
     const isNothingDue = this.nextDueMs !== undefined && limitMs < this.nextDueMs;
-    if (isNothingDue ? done(this.view) : this.runDueEvents(() => done(this.view), limitMs)) return true;
+    if (isNothingDue ? done(this.view) : this.runDueEvents(() => done(this.view), limitMs, limitMs, skipsFetchSteps))
+      return true;
     this.view.nowMs = Math.max(this.view.nowMs, limitMs);
     return false;
   }
@@ -192,6 +198,7 @@ export class TransactionWriter {
     isDone: (remaining: readonly DueEvent[]) => boolean,
     horizonMs: number,
     limitMs = horizonMs,
+    skipsFetchSteps = false,
   ): boolean {
     // An event that changed nothing is skipped until something else has changed.
     const noOpCauses = new Set<string>();
@@ -206,12 +213,13 @@ export class TransactionWriter {
       if (!hasEmitted && !isThrottledFetch(event.cause)) noOpCauses.add(JSON.stringify(event.cause));
     };
     for (;;) {
-      const due = dueEvents(this.view, horizonMs);
+      const all = dueEvents(this.view, horizonMs);
+      const due = skipsFetchSteps ? all.filter(({ cause }) => cause.rule !== 'fetched') : all;
       const remaining = noOpCauses.size === 0 ? due : due.filter(({ cause }) => !noOpCauses.has(JSON.stringify(cause)));
       if (isDone(remaining)) return true;
       const [event] = remaining;
       if (!event || event.atMs > limitMs) {
-        this.nextDueMs = event?.atMs ?? Number.POSITIVE_INFINITY;
+        this.nextDueMs = due.length < all.length ? undefined : (event?.atMs ?? Number.POSITIVE_INFINITY);
         return false;
       }
       // A tick is an event at fixed intervals. Run all ticks that are due at the same instant now. `dueEvents` returns

@@ -17,8 +17,8 @@ export const apiSentences = {
   'Pass standard input as the option input, and read stdout from the result. Or call cluster.shell':
     '표준 입력은 input 옵션으로 넘기고, 출력은 결과의 stdout에서 읽거나, cluster.shell을 호출하세요',
   'The command failed with exit code {0}: {1}': '명령이 실패했습니다(종료 코드 {0}): {1}',
-  'The command would have waited for ever, so run ended it as Ctrl-C does':
-    '명령이 끝없이 대기하게 되어 run이 Ctrl-C를 누른 것처럼 중단했습니다',
+  'A command would have waited for ever, so it was ended as Ctrl-C does. With set -e, that ends the script':
+    '명령이 끝없이 기다릴 상황이어서 Ctrl-C처럼 중단했습니다. set -e가 켜져 있으면 스크립트도 여기서 끝납니다',
   'The cluster is closed. Create another one with createCluster':
     '이미 닫힌 클러스터입니다. createCluster로 새로 만드세요',
   'Commands in {0} cannot be on the PATH. Set {1} to a folder that allows programs, with no {2} in its path':
@@ -29,4 +29,8 @@ export const apiSentences = {
   'kafka-lab {0} needs a process of its own. Start it with cluster.env':
     'kafka-lab {0} 명령은 별도의 프로세스가 필요합니다. cluster.env로 실행하세요',
   'No free ports were found for the cluster: {0}': '클러스터에 쓸 빈 포트를 찾지 못했습니다: {0}',
+  'kafka-lab: {0} is refused, because this script runs against a simulated cluster. {1}':
+    'kafka-lab: 시뮬레이션 클러스터를 대상으로 실행 중인 스크립트여서 {0} 호출을 거부합니다. {1}',
+  'Put your own script named {0} first on the PATH, and let it call kafka-lab. For the real one: {1}':
+    'kafka-lab을 호출하는 {0} 스크립트를 직접 만들어 PATH 맨 앞에 두세요. 실제 프로그램을 쓰려면: {1}',
 } as const;

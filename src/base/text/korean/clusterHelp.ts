@@ -112,8 +112,8 @@ export const clusterHelpSentences = {
   "show the cluster's clock, move it, or stop it": '클러스터의 시계를 보거나, 진행하거나, 멈춥니다',
   'show the time, and whether the clock is live, manual or script':
     '현재 시각과 시계 모드를 보여 줍니다. 모드는 실시간(live), 수동(manual), 스크립트(script) 중 하나입니다',
-  'like manual, but sleep in a script moves the clock at once, and date shows it':
-    '수동(manual)과 같지만, 스크립트의 sleep이 시계를 즉시 진행하고 date가 그 시각을 보여 줍니다',
+  'like manual, but sleep in a script moves it, and date shows it. A plain shell needs env --clock':
+    '수동(manual)과 같지만, 스크립트의 sleep이 시계를 즉시 진행하고 date가 그 시각을 보여 줍니다. 일반 셸에서는 env --clock이 필요함',
   'move the clock forward; everything that is due in that time happens':
     '시계를 진행합니다. 그동안 예정된 일이 모두 일어납니다',
   '500ms, 22s, 5m, 2h or 30d': '진행할 시간(예: 500ms, 22s, 5m, 2h, 30d)',
@@ -179,8 +179,8 @@ export const clusterHelpSentences = {
     '레플리카의 로그를 보여 주고, 팔로워의 복제 방식을 정합니다',
   'draw the log of each replica with its end offset (LEO) and high watermark (HW)':
     '레플리카마다 로그와 로그 끝 오프셋(LEO), 하이 워터마크(HW)를 그립니다',
-  'let followers fetch one by one: at each kafka-lab clock step, or after replica.fetch.wait.max.ms':
-    '팔로워가 한 단계씩 복제하게 합니다(kafka-lab clock step을 실행하거나 replica.fetch.wait.max.ms가 지날 때마다)',
+  'let followers fetch one by one: at each kafka-lab clock step, or when a command moves the clock':
+    '팔로워가 하나씩 fetch하게 함: kafka-lab clock step을 실행하거나 명령이 시계를 움직일 때마다',
   'let followers fetch immediately, as in a new cluster': '새 클러스터에서처럼 팔로워가 바로 복제하게 합니다',
   'list every record: whether it was acknowledged, which brokers have it, and why it was lost':
     '레코드마다 성공 응답 여부, 저장한 브로커, 유실 원인을 보여 줍니다',

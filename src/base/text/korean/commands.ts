@@ -57,4 +57,8 @@ export const commandSentences = {
   '{0}: {1} of {2}': '{0}: {1}/{2}',
   'Records sent': '보낸 레코드',
   Working: '작업 중',
+  'kafka-lab: Kafka would have noticed a failure by now, but sleep has not moved this clock. {0}':
+    'kafka-lab: 실제 Kafka라면 이미 장애를 감지했겠지만, sleep이 이 시계를 움직이지 못했습니다. {0}',
+  'Begin the script with {0}, or wait with {1}, or use {2}':
+    '스크립트를 {0} 줄로 시작하거나, {1} 명령으로 기다리거나, {2} 명령으로 클러스터를 만드세요',
 } as const;

@@ -126,7 +126,9 @@ export const fileSentences = {
   'Lines with "-" are in the file, lines with "+" are the real output. To write the output into the file: {0}':
     '"-" 줄은 파일의 내용이고 "+" 줄은 실제 출력입니다. 실제 출력을 파일에 기록하기: {0}',
   '{0} has no console block with a command: ```console': '{0}에 명령이 들어 있는 console 블록이 없습니다: ```console',
-  '{0} {1}: every command prints the expected output': '{0} {1}: 모든 명령의 출력이 파일과 같습니다',
+  'every command prints the expected output': '모든 명령의 출력이 파일과 같습니다',
+  'the console blocks print the expected output. Blocks that did not run: {0} (line {1})':
+    'console 블록의 출력이 파일과 같습니다. 실행하지 않은 블록: {0}개({1}행)',
   'The output of {0} differs. {1}': '{0}의 출력이 파일과 다릅니다. {1}',
   '{0} is a translation and uses the commands of {1}. Run that file with --update':
     '{0}{은/는} 번역본이며 {1}의 명령을 사용합니다. 원본을 --update와 함께 실행하세요',

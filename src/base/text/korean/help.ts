@@ -141,8 +141,8 @@ export const helpSentences = {
     'KRaft: 모든 브로커가 컨트롤러도 맡습니다 (process.roles=broker,controller)',
   'KRaft: you can add and remove voters (kraft.version 1, KIP-853)':
     'KRaft: 투표 노드를 추가하고 제거할 수 있습니다 (kraft.version 1, KIP-853)',
-  'make the output repeatable; the clock is then manual and starts at a fixed time':
-    '같은 명령이 항상 같은 출력을 내게 합니다. 시계는 수동(manual) 모드가 되고 고정된 시각에서 시작합니다',
+  'make the output repeatable; the clock is then a script clock, and starts at a fixed time':
+    '같은 출력을 재현. 시계는 정해진 시각에서 시작하는 script 시계가 됨',
   'live follows the wall clock; manual moves only when a command moves it; script also moves with sleep':
     '실시간(live)은 실제 시계를 따르고, 수동(manual)은 명령으로만 진행합니다. 스크립트(script)는 sleep으로도 진행합니다',
   'time zone of the output, such as Asia/Seoul; default: UTC with --seed, else your own':

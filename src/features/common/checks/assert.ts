@@ -5,6 +5,7 @@ import { warnOfLoss } from '../command/hints/lossWarning';
 import { forLearner } from '../command/hints/promptWords';
 import { userTranslator } from '../command/language';
 import type { FormatOption } from '../command/printing/output';
+import { staleAnswerRefusal } from '../command/scripts/realSleep';
 import { type Check, checkResultJson, checkResultText, evaluateCheck, parseCheck } from './check';
 
 /** @throws CliUsageError */
@@ -24,7 +25,10 @@ export async function assertChecks(
 ): Promise<void> {
   const translate = forLearner(userTranslator(context));
   const checks = parseChecks(texts);
-  const verdicts = context.open().read((view) => checks.map((check) => evaluateCheck(view, check)));
+  const session = context.open();
+  const refusal = staleAnswerRefusal(session, context.streams);
+  if (refusal) throw new CliRefusal(refusal);
+  const verdicts = session.read((view) => checks.map((check) => evaluateCheck(view, check)));
   const failed = verdicts.filter(({ passed }) => !passed);
   if (options.format === 'json') printEnvelope(context.print, 'assert', verdicts.map(checkResultJson));
   else {

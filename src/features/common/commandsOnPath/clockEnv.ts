@@ -59,12 +59,13 @@ export function printClockVariables(context: CliContext, shellId: number): void 
   else if (!fileSystem().exists(context.path)) printCode(context, 'unset TZ');
 }
 
-/** Returns the folder for the PATH. */
+/** Returns the folders for the PATH. */
 function writeCommands(shellId: number): string {
   const support = currentHost().processes.programSupport?.();
   if (!support || usesScripts()) throw unsupportedShell();
   const folder = join(makeScratchFolderFor('env', shellId), 'commands');
-  return new ProgramEnvironment(folder, support, {}, {}, shellId).folderForSh;
+  const { folderForSh, standInFolder } = new ProgramEnvironment(folder, support, {}, {}, shellId);
+  return `${folderForSh}:${standInFolder}`;
 }
 
 /** Names the line after `init --clock script`, if the user's `sleep` does not move that clock yet. */

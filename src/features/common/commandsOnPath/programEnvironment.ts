@@ -3,6 +3,7 @@ import { shellQuote } from '../../../base/text/shell';
 import { currentHost, fileSystem } from '../../../host/host';
 import type { DockerOnPath, Environment, ProgramSupport } from '../../../host/interfaces/processes';
 import { dirname, join } from '../../../host/paths';
+import { localeLanguage } from '../../../host/process/commandState';
 import { dockerNames } from '../../../host/process/dockerNames';
 import { toolNames } from '../../../kafka/tools/registry';
 import { usesScripts } from './userShell';
@@ -11,6 +12,8 @@ import { writeScriptsOf } from './windowsScripts';
 /** The commands and variables behind `cluster.env` and `kafka-lab env --clock`. */
 export class ProgramEnvironment {
   readonly folderForSh: string;
+  /** It follows the other folders on the PATH, so that the simulated `sudo` of a compose cluster comes first. */
+  readonly standInFolder: string;
   private readonly launcher: string;
   private readonly guard: DockerOnPath | undefined;
 
@@ -29,6 +32,7 @@ export class ProgramEnvironment {
     shellId?: number,
   ) {
     this.folderForSh = join(folder, 'sh');
+    this.standInFolder = join(folder, 'stand-ins');
     const { delimiter } = support;
     const files = fileSystem();
     files.removeTree(folder);
@@ -48,6 +52,7 @@ export class ProgramEnvironment {
       ]);
     }
     support.writeClockPrograms(this.folderForSh, join(this.folderForSh, 'kafka-lab'), shellId);
+    support.writeRefusingStandIns(this.standInFolder, variables.KAFKA_LAB_TEST_LANGUAGE ?? localeLanguage());
     const commands = ['kafka-lab', ...toolNames];
     if (usesScripts()) {
       this.writeForWindows(commands);
@@ -57,7 +62,7 @@ export class ProgramEnvironment {
       files.makeLink(script, join(this.folderForSh, name));
     this.guard = support.guardDocker(join(folder, 'docker'), this.folderForSh, script);
     // A script may run `kafka-lab init --compose` on a computer without Docker.
-    this.guard.putOnPath(dockerNames.filter((name) => name !== 'sudo'));
+    this.guard.putOnPath(dockerNames);
   }
 
   /** From now on, the programs reach only the simulated `docker`. */
@@ -79,8 +84,8 @@ export class ProgramEnvironment {
     const inherited = callers[names[0]!];
     // cmd would pick a script for sh if it came first. The scripts of Windows search for Node on the PATH.
     const folders = usesScripts()
-      ? [join(this.folder, 'cmd'), this.folderForSh, inherited, dirname(this.support.nodePath)]
-      : [this.folderForSh, inherited ?? '/usr/bin:/bin'];
+      ? [join(this.folder, 'cmd'), this.folderForSh, this.standInFolder, inherited, dirname(this.support.nodePath)]
+      : [this.folderForSh, this.standInFolder, inherited ?? '/usr/bin:/bin'];
     const path = folders.filter(Boolean).join(this.support.delimiter);
     return { ...this.variables, ...Object.fromEntries(names.map((name) => [name, path])) };
   }

@@ -122,7 +122,7 @@ function clusterBasics(
   options: InitOptions,
 ): Pick<NewCluster, 'seed' | 'clock' | 'timeZone' | 'startMs' | 'hostNames'> {
   const isSeeded = options.seed !== undefined;
-  const usualClock = isSeeded ? 'manual' : 'live';
+  const usualClock = isSeeded ? 'script' : 'live';
   return {
     seed: options.seed ?? BigInt(unseededRandom(256 ** randomSeedBytes)),
     // A copy describes one moment. With a clock that moves, its reassignments would finish by themselves.

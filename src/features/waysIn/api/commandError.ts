@@ -16,7 +16,11 @@ export function commandError(
   const command = typeof typed === 'string' ? typed.trim() : shellText(typed.map(String));
   const lines = [translate(['The command failed with exit code {0}: {1}', String(result.exitCode), command])];
   if (result.exitCode === interruptedExitCode)
-    lines.push(translate(['The command would have waited for ever, so run ended it as Ctrl-C does']));
+    lines.push(
+      translate([
+        'A command would have waited for ever, so it was ended as Ctrl-C does. With set -e, that ends the script',
+      ]),
+    );
   // Some of Kafka's tools print their errors to standard output.
   for (const text of [result.stdout.trimEnd(), result.stderr.trimEnd()])
     if (text !== '') lines.push(text.length > maxShownLength ? `...${text.slice(-maxShownLength)}` : text);

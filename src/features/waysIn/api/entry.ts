@@ -12,7 +12,7 @@ const nodeProcess = runInThisContext('process') as NodeJS.Process;
 /** Before Node 24, a sandbox has no `Symbol.asyncDispose`. Compilers of `await using` then use the second symbol. */
 const asyncDispose: typeof Symbol.asyncDispose = Symbol.asyncDispose ?? Symbol.for('Symbol.asyncDispose');
 
-/** What `run` and `shell` throw with `throwOnFailure`. */
+/** What `run` and `shell` throw after a failure. */
 export class CommandError extends Error implements Failure {
   override readonly name = 'CommandError';
   readonly command: string;

@@ -8,6 +8,7 @@ import type { ToolCall, ToolResult } from '../../../host/interfaces/shell';
 import { join } from '../../../host/paths';
 import { currentCommand, innerCommandState, runWithState } from '../../../host/process/commandState';
 import { containerFilesVariable, dockerNames } from '../../../host/process/dockerNames';
+import { interruptedExitCode } from '../../../host/process/exitCodes';
 import { Output } from '../../../host/terminal/output';
 import type { Streams } from '../../../host/terminal/streams';
 import { clusterFileIn, homeFolderName } from '../../../storage/locations/clusterPaths';
@@ -30,7 +31,7 @@ import { ClusterPorts } from './clusterPorts';
 import { commandError } from './commandError';
 import { ScriptTimeout } from './scriptLimit';
 import { readInRun, testComputer } from './testComputer';
-import { runTestScript, scriptText } from './testScript';
+import { runTestScript, type ScriptResult, scriptText } from './testScript';
 import type { Cluster, ClusterOptions, Language, RunOptions, RunResult, ServeOptions, ShellOptions } from './types';
 
 /** Reports a problem that does not make a call fail. */
@@ -67,7 +68,7 @@ export function createTestCluster(support: Support, options: ClusterOptions, war
     const cluster = new TestCluster(
       support,
       options.language,
-      options.throwOnFailure ?? false,
+      options.throwOnFailure ?? true,
       options.report ?? false,
       warn,
     );
@@ -119,21 +120,22 @@ class TestCluster implements ClusterMethods {
       const [state, input] = [this.commandState(call.from), Buffer.from(options.input ?? '')];
       return this.enqueue(() => this.runNow(state, { ...call, input, language: language ?? 'en' }));
     });
-    if (result.exitCode !== 0 && (options.throwOnFailure ?? this.throwOnFailure))
-      throw commandError(command, result, language);
+    // We end a command that would wait for ever, so that is no failure.
+    const hasFailed = result.exitCode !== 0 && result.exitCode !== interruptedExitCode;
+    if (hasFailed && (options.throwOnFailure ?? this.throwOnFailure)) throw commandError(command, result, language);
     return result;
   }
 
   async shell(script: string | Uint8Array, options: ShellOptions = {}): Promise<RunResult> {
     const language = options?.language ?? this.language;
-    const result = await withTranslatedErrors(language, () => {
+    const { hasFailed, ...result } = await withTranslatedErrors(language, () => {
       checkScript(script);
       checkOptions('shell', options, shellOptionTypes);
       const env = { ...this.reportVariables(), ...options.env };
       const [text, given] = [scriptText(script), { ...options, env, ...(language && { language }) }];
       return this.enqueue(() => this.shellNow(text, given));
     });
-    if (result.exitCode !== 0 && (options.throwOnFailure ?? this.throwOnFailure))
+    if (hasFailed && (options.throwOnFailure ?? this.throwOnFailure))
       throw commandError(scriptText(script), result, language);
     return result;
   }
@@ -218,7 +220,7 @@ class TestCluster implements ClusterMethods {
     return this.withoutFolder({ stdout: textOf(1), stderr: textOf(2), exitCode });
   }
 
-  private async shellNow(text: string, options: ShellOptions): Promise<RunResult> {
+  private async shellNow(text: string, options: ShellOptions): Promise<ScriptResult> {
     this.computer ??= testComputer(this.folder, this.keptFile);
     const { processes } = currentHost();
     const outside = this.stateIn({ folder: this.folder, environment: {} }, undefined);

@@ -5,6 +5,7 @@ import { userText, withPlainLines } from '../../../base/text/userText';
 import { currentHost } from '../../../host/host';
 import type { ShellDisks, StubCall } from '../../../host/interfaces/shell';
 import { currentCommand, runWithState } from '../../../host/process/commandState';
+import { interruptedExitCode } from '../../../host/process/exitCodes';
 import { Collector } from '../../../host/shell/channels';
 import { optionsInFirstLine } from '../../../host/shell/commands/scripts';
 import { ShellSession } from '../../../host/shell/shellSession';
@@ -23,13 +24,18 @@ const defaultTimeoutMs = 30_000;
 /** Runs kafka-lab or one of Kafka's tools as the current command. */
 type RunCall = (call: Call, streams: Streams) => Promise<number>;
 
+export interface ScriptResult extends RunResult {
+  /** We end a command that would wait for ever. That is no failure, unless `set -e` skips the rest of the script. */
+  readonly hasFailed: boolean;
+}
+
 /** The text of a script from any editor. @throws UnknownEncoding */
 export function scriptText(script: string | Uint8Array): string {
   return typeof script === 'string' ? withPlainLines(script) : userText(script, 'script');
 }
 
 /** Runs the script of `cluster.shell` in a new shell. @throws ScriptTimeout */
-export async function runTestScript(runCall: RunCall, text: string, options: ShellOptions): Promise<RunResult> {
+export async function runTestScript(runCall: RunCall, text: string, options: ShellOptions): Promise<ScriptResult> {
   const { input = '', language = 'en', args = [], env = {}, timeoutMs = defaultTimeoutMs } = options;
   const printed = { 1: new Collector(), 2: new Collector() };
   const output = new Output((stream, bytes) => printed[stream].write(new Uint8Array(bytes)));
@@ -41,6 +47,7 @@ export async function runTestScript(runCall: RunCall, text: string, options: She
   // A script may remove them, so each script creates them.
   for (const folder of [system.user.homeFolder, system.user.tempFolder])
     system.files.makeFolder(folder, { recursive: true });
+  let hasEndedTool = false;
   const session = new ShellSession({
     system,
     folder: system.user.homeFolder,
@@ -49,7 +56,11 @@ export async function runTestScript(runCall: RunCall, text: string, options: She
     simulatesTime: true,
     tools: {
       names: ['kafka-lab', ...toolNames],
-      run: (call, toolStreams) => runToolOnTestCluster(runCall, call, toolStreams),
+      run: async (call, toolStreams) => {
+        const toolExitCode = await runToolOnTestCluster(runCall, call, toolStreams);
+        hasEndedTool ||= toolExitCode === interruptedExitCode;
+        return toolExitCode;
+      },
       simulatesDocker: () => true,
       disks: () => disksOf(shellDisks(output)),
       clock: () => inCluster(() => shellClocks.test(output)),
@@ -65,7 +76,8 @@ export async function runTestScript(runCall: RunCall, text: string, options: She
   });
   output.flush();
   const texts = { stdout: toText(printed[1].bytes()), stderr: toText(printed[2].bytes()) };
-  if (!limit.isReached) return { ...texts, exitCode };
+  const isEndedByUs = hasEndedTool && exitCode === interruptedExitCode && !session.stopsAtFailure;
+  if (!limit.isReached) return { ...texts, exitCode, hasFailed: exitCode !== 0 && !isEndedByUs };
   const reason = translatorFor(language)([
     'The script did not end within {0} ms. If it needs longer, set timeoutMs',
     `${timeoutMs}`,

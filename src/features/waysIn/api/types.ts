@@ -11,7 +11,7 @@ export type Language = 'en' | 'ko';
 export interface ClusterOptions {
   /** Kafka's version and mode, such as '2.8-zk' or '4.3-kraft'. */
   readonly profile?: Profile;
-  /** Makes the output the same in every run. The clock is then manual, and starts at a fixed time. */
+  /** Makes the output the same in every run. The clock is then a script clock, and starts at a fixed time. */
   readonly seed?: number | bigint;
   /** The number of brokers. Default: 3. */
   readonly brokers?: number;
@@ -48,7 +48,7 @@ export interface ClusterOptions {
   readonly anonymous?: boolean;
   /** The language of all commands on this cluster. Default: 'en', whatever the locale. */
   readonly language?: Language;
-  /** `run` throws a `CommandError` if a command's exit code is not 0. Default: false. */
+  /** `run` and `shell` throw a `CommandError` if the exit code is not 0. Default: true. */
   readonly throwOnFailure?: boolean;
   /** The `stderr` of each command ends with the report of what it has changed. Default: false. */
   readonly report?: boolean;
@@ -78,7 +78,7 @@ export interface RunResult {
   readonly exitCode: number;
 }
 
-/** What `run` and `shell` throw with `throwOnFailure`. */
+/** What `run` and `shell` throw after a failure. */
 export interface CommandError extends Error, RunResult {
   readonly name: 'CommandError';
   readonly command: string;
@@ -97,8 +97,8 @@ type Disposal = SymbolConstructor extends { readonly asyncDispose: infer Key }
 /** A simulated cluster in a temporary folder. Its methods run one after the other, in the order of their calls. */
 export interface Cluster extends Disposal {
   /**
-   * Runs kafka-lab or one of Kafka's tools. Without `throwOnFailure`, a command that fails gives a result with its exit
-   * code. The promise is always rejected if the command cannot start, for example because the line has a pipe.
+   * Runs kafka-lab or one of Kafka's tools. A command that fails throws a `CommandError`, unless `throwOnFailure` is
+   * false. The promise is always rejected if the command cannot start, for example because the line has a pipe.
    * @param command a line with quotes as in a shell, or its words
    */
   run(command: string | readonly (string | number)[], options?: RunOptions): Promise<RunResult>;

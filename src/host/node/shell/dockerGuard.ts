@@ -11,7 +11,7 @@ import { notFoundExitCode } from '../../process/exitCodes';
  * A folder with this file has no real Docker. One shell may run inside another, so there can be several. The file has
  * content once its shell has simulated `docker`. Then neither that shell nor one inside it starts the real one.
  */
-const ownFolderMark = '.kafka-lab-docker';
+export const dockerFolderMark = '.kafka-lab-docker';
 
 /**
  * The *guard* is a small sh program that bash finds under the names `docker`, `docker-compose` and `sudo`. It
@@ -38,7 +38,7 @@ export class DockerGuard {
     const simulated = join(folder, 'simulated');
     this.programs = join(folder, 'programs');
     this.containerFiles = join(folder, 'files');
-    this.composeMark = join(pathFolder, ownFolderMark);
+    this.composeMark = join(pathFolder, dockerFolderMark);
     for (const each of [folder, simulated, this.programs]) mkdirSync(each);
     for (const name of [...dockerNames, clusterKindCommand]) symlinkSync(launcher, join(simulated, name));
     for (const name of dockerNames) symlinkSync('../guard', join(this.programs, name));
@@ -91,8 +91,8 @@ esac
 _kl_rest=$PATH:
 while [ "$_kl_rest" ]; do
   _kl_in=\${_kl_rest%%:*}; _kl_in=\${_kl_in:-.} _kl_rest=\${_kl_rest#*:}
-  [ ! -s "$_kl_in/${ownFolderMark}" ] || _kl_simulate "$@"
-  [ -e "$_kl_in/${ownFolderMark}" ] || [ ! -f "$_kl_in/$_kl_name" ] || [ ! -x "$_kl_in/$_kl_name" ] ||
+  [ ! -s "$_kl_in/${dockerFolderMark}" ] || _kl_simulate "$@"
+  [ -e "$_kl_in/${dockerFolderMark}" ] || [ ! -f "$_kl_in/$_kl_name" ] || [ ! -x "$_kl_in/$_kl_name" ] ||
     exec "$_kl_in/$_kl_name" "$@"
 done
 echo "bash: $_kl_name: command not found" >&2

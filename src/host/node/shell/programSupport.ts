@@ -4,6 +4,7 @@ import { succeeds } from '../../../base/unlessFailed';
 import type { ProgramSupport } from '../../interfaces/processes';
 import { writeClockPrograms } from './clockPrograms';
 import { DockerGuard } from './dockerGuard';
+import { writeRefusingStandIns } from './refusingStandIns';
 
 export const programSupport: ProgramSupport = {
   nodePath: process.execPath,
@@ -11,5 +12,6 @@ export const programSupport: ProgramSupport = {
   isExecutable: (path) => succeeds(() => accessSync(path, constants.X_OK)),
   writeClockPrograms: (pathFolder, launcher, shellId) =>
     writeClockPrograms(pathFolder, launcher, { runsTools: shellId !== undefined, id: shellId ?? process.pid }),
+  writeRefusingStandIns: (folder, language) => writeRefusingStandIns(folder, language),
   guardDocker: (...settings) => new DockerGuard(...settings),
 };

@@ -10,6 +10,7 @@ import { unlessFailed } from '../../../base/unlessFailed';
 import type { PromptShell, Script, ShellTools } from '../../interfaces/shell';
 import { signalExitCodes } from '../../process/exitCodes';
 import { removeTree } from '../removal';
+import { writeRefusingStandIns } from './refusingStandIns';
 import { noticeCompose, replaceEnvironment, type ToolServer, withToolServer } from './toolServer';
 
 // The bash code in this file must work in bash 3.2, which macOS has.
@@ -30,12 +31,14 @@ export async function runBashScript(script: Script, tools: ShellTools): Promise<
       ...(usesCompose ? [dockerSetUp(server)] : []),
     ];
     const TZ = unlessFailed(() => tools.clock?.(tools.streams.output))?.timeZone ?? process.env.TZ;
+    const standIns = join(server.folder, 'stand-ins');
+    writeRefusingStandIns(standIns, tools.streams.language);
     const setUpFile = join(server.folder, 'set-up');
     writeFileSync(setUpFile, setUp.join('\n'));
     return waitAndForwardSignals(() =>
       spawn('bash', ['--', file, ...(script.file?.args ?? [])], {
         cwd: folder,
-        env: { ...process.env, PATH: pathWith(server), BASH_ENV: setUpFile, TZ },
+        env: { ...process.env, PATH: pathWith(server, standIns), BASH_ENV: setUpFile, TZ },
         stdio: [script.file ? 'inherit' : 'ignore', 'inherit', 'inherit'],
       }),
     );
@@ -99,9 +102,9 @@ function dockerSetUp({ docker, folder }: ToolServer): string {
   return `${docker.aliases()}\nexport BASH_ENV=${shellQuote(file)}`;
 }
 
-function pathWith({ path }: ToolServer): string {
+function pathWith({ path }: ToolServer, ...laterFolders: readonly string[]): string {
   const { PATH = '' } = process.env;
-  return PATH.includes(path) ? PATH : `${path}:${PATH}`;
+  return PATH.includes(path) ? PATH : [path, ...laterFolders, PATH].join(':');
 }
 
 /** Waits for the end of bash, and returns its exit code or the signal that killed it. */

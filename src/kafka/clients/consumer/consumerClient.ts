@@ -127,7 +127,7 @@ export class ConsumerClient {
   }
 
   /** The next record. Undefined if none came within `timeoutMs` of the cluster's clock. @throws ConsumerFailure */
-  *poll(timeoutMs: number): Waiting<ConsumedRecord | undefined> {
+  *poll(timeoutMs: number, isWaitPointless?: (ms: number) => Waiting<boolean>): Waiting<ConsumedRecord | undefined> {
     const { clock } = this.environment;
     const fetched = this.fetcher.next(this.positions);
     if (fetched) return fetched;
@@ -150,6 +150,7 @@ export class ConsumerClient {
         if (hasFetched) continue;
         if (!this.settings.isAutoCommitEnabled) this.environment.noteRead?.(offsetsOf(this.positions), false);
         if (timeoutMs === 0) yield* this.commitWhileIdle();
+        if (deadline.leftMs > 0 && isWaitPointless && (yield* isWaitPointless(deadline.leftMs))) return undefined;
         if (!(yield* deadline.pauseUntilChange(this.idleCommitMs() - clock.nowMs))) return undefined;
         if (deadline.leftMs > 0) yield* this.commitWhileIdle();
         continue;

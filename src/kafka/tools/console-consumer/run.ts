@@ -112,7 +112,9 @@ function* consume(
     try {
       // With a timeout of 0 the tool does not fetch anything.
       if (timeoutMs !== 0)
-        record = isOldLink ? yield* pollOfOldLink(context, consumer, timeoutMs!) : yield* consumer.poll(pollMs);
+        record = isOldLink
+          ? yield* pollOfOldLink(context, consumer, timeoutMs!)
+          : yield* consumer.poll(pollMs, context.isWaitPointless);
       if (!record && timeoutMs === undefined && (yield* skipToGroupTimer(context))) continue;
     } catch (error) {
       if (!(error instanceof ConsumerFailure)) return { count, exitCode: caughtSignal(error) };

@@ -24,6 +24,7 @@ type ToolWaits = Pick<
   | 'timeLimitMs'
   | 'beginPacing'
   | 'isClockManual'
+  | 'isWaitPointless'
   | 'canWaitInRealTime'
 >;
 
@@ -68,6 +69,7 @@ export function toolWaits(
     *isDisturbedByScript(withinMs) {
       return ((yield* session.waits.hasOtherJobs(withinMs)) || isReplayed()) && session.waits.beginPauses();
     },
+    isWaitPointless: (ms) => session.waits.isWaitPointless(ms),
     replaysScriptPauses: () => isReplayed() && session.waits.beginPauses(),
     pauseInScript: (ms, options) => session.waits.betweenRounds(ms, options, pauseBetweenRounds),
     pause: pauseAndRead,

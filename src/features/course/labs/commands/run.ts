@@ -10,7 +10,7 @@ import { printCode } from '../../../common/command/printing/output';
 import { isBundledLab } from '../catalog/labCatalog';
 import { splitFrontMatter } from '../format/frontMatter';
 import { commandsOf } from '../format/lab';
-import { indentedConsoleBlocks, markdownBlocksOf } from '../format/markdown';
+import { indentedConsoleBlocks, type MarkdownBlock, markdownBlocksOf, skippedCommandBlocks } from '../format/markdown';
 import { readConsoleGroups, readLab } from '../format/readLab';
 import { hasIdOfOriginal, languageOf, originalOf, translationsOf } from '../format/translation';
 import { unfinishedCommandProblem } from '../format/unfinishedCommand';
@@ -42,7 +42,9 @@ export async function run(context: CliContext, file: string, options: RunOptions
   const commands = lab
     ? commandsOf(lab)
     : groups.flatMap(({ blocks }) => blocks.flatMap(({ entries }) => entries.map(({ command }) => command)));
-  hintAtIndentedBlocks(context, file, text);
+  const blocks = markdownBlocksOf(text, splitFrontMatter(text).bodyStart);
+  const skippedLines = skippedCommandBlocks(blocks);
+  hintAtIndentedBlocks(context, file, blocks);
   if (commands.length === 0) throw new CliRefusal(['{0} has no console block with a command: ```console', file]);
   // Throws unless the commands may run. The user must agree if the file is not one of kafka-lab's own labs.
   await requireConsent(context, file, commands, options);
@@ -58,6 +60,7 @@ export async function run(context: CliContext, file: string, options: RunOptions
       commands: commands.length,
       differences,
       ...(warnings.length > 0 && { warnings }),
+      ...(skippedLines.length > 0 && { skippedLines }),
     });
   else {
     const paint = await loadPaint(context.colour);
@@ -67,7 +70,7 @@ export async function run(context: CliContext, file: string, options: RunOptions
       context.out(localized(context, ['warning: the teaching text of {0} differs. {1}', count, diffAdvice(file)]));
     }
     if (allDifferences.length === 0)
-      context.out(localized(context, ['{0} {1}: every command prints the expected output', paint.good('ok'), file]));
+      context.out(localized(context, ['{0} {1}: {2}', paint.good('ok'), file, successPhrase(skippedLines)]));
   }
   if (differences.length > 0 && !options.update)
     throw new CliRefusal([
@@ -78,8 +81,16 @@ export async function run(context: CliContext, file: string, options: RunOptions
   if (options.update) await update(context, file, text, updatedText(text, groups, results), options);
 }
 
-function hintAtIndentedBlocks(context: CliContext, file: string, text: string): void {
-  const blocks = markdownBlocksOf(text, splitFrontMatter(text).bodyStart);
+function successPhrase(skippedLines: readonly number[]): Phrase {
+  if (skippedLines.length === 0) return ['every command prints the expected output'];
+  return [
+    'the console blocks print the expected output. Blocks that did not run: {0} (line {1})',
+    skippedLines.length,
+    skippedLines.join(', '),
+  ];
+}
+
+function hintAtIndentedBlocks(context: CliContext, file: string, blocks: readonly MarkdownBlock[]): void {
   for (const line of indentedConsoleBlocks(blocks)) {
     const sentence = '{0}: this console block does not run, because it is indented. Move it to the left margin.';
     printHintLine(context.streams, localized(context, [sentence, `${file}:${line}`]));

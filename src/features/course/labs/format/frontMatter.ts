@@ -85,7 +85,7 @@ export const labFields: Fields<FrontMatter> = {
   clock: field(
     ['{0} or {1}', 'manual', 'script'],
     (value) => (value === 'manual' || value === 'script' ? value : undefined),
-    'manual',
+    'script',
   ),
   config: field(['a map of configurations and values'], configMap, {}),
   variants: field(['a list of commands, or a list of such lists'], variantList, [[]]),

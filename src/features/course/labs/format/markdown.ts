@@ -81,3 +81,12 @@ export function indentedConsoleBlocks(blocks: readonly MarkdownBlock[]): readonl
     .filter((block) => !fenceOf(block) && block.token.type !== 'html')
     .flatMap(({ token, line }) => token.raw.split('\n').flatMap((each, at) => (opening.test(each) ? [line + at] : [])));
 }
+
+/** Whether a fence with this language usually has commands, although only `console` blocks run. */
+export const isShellLanguage = (language: string): boolean => /^(?:bash|sh|zsh|shell|shell-session)$/i.test(language);
+
+/** The first lines of the blocks that seem to have commands, but do not run. */
+export function skippedCommandBlocks(blocks: readonly MarkdownBlock[]): readonly number[] {
+  const shellBlocks = blocks.filter((block) => isShellLanguage(fenceOf(block)?.words[0] ?? ''));
+  return [...shellBlocks.map(({ line }) => line), ...indentedConsoleBlocks(blocks)].sort((one, other) => one - other);
+}

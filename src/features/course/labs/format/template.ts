@@ -12,7 +12,6 @@ id: ${id}
 title: ${title}
 minutes: 10
 profiles: [4.3-kraft]
-clock: script
 brokers: 3
 seed: 7
 harmless: strict

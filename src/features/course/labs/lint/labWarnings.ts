@@ -5,7 +5,7 @@ import { isReservedId, ownId } from '../catalog/ownId';
 import type { Finding } from '../format/finding';
 import { splitFrontMatter } from '../format/frontMatter';
 import { consoleGroupsOf, type Lab, scenariosOf } from '../format/lab';
-import { fenceOf, markdownBlocksOf } from '../format/markdown';
+import { fenceOf, isShellLanguage, markdownBlocksOf } from '../format/markdown';
 import { readLab } from '../format/readLab';
 import { Sandbox, type SandboxHost } from '../running/sandbox';
 import { commandsIn, runAll } from '../running/solutions';
@@ -72,7 +72,7 @@ function skippedBlocks({ text }: LintedLab): readonly Finding[] {
   const findings: Finding[] = [];
   for (const block of markdownBlocksOf(text, splitFrontMatter(text).bodyStart)) {
     const [language = '', label] = fenceOf(block)?.words ?? [];
-    const meant = /^(?:bash|sh|zsh|shell|shell-session)$/i.test(language) ? 'console' : nearestFence(language);
+    const meant = isShellLanguage(language) ? 'console' : nearestFence(language);
     if (label === 'manual' || meant === undefined || meant === language) continue;
     const message: Message =
       meant === 'console'

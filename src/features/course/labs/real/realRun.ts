@@ -6,6 +6,7 @@ import { condense } from '../masks/condense';
 import { type MaskContext, maskOutput } from '../masks/masks';
 import { topicsPlacedAtRandom } from '../masks/placedAtRandom';
 import { RandomIds } from '../masks/randomIds';
+import { withoutExitRecord } from '../running/exitRecord';
 import {
   actionsOf,
   type BlockOutput,
@@ -134,7 +135,10 @@ class RealLabRun {
     const normalize = (command: string, expected: string, actual: string) =>
       callsKafkaLab(command)
         ? (['', ''] as const)
-        : ([this.masked(command, expected, this.expectedIds), this.masked(command, actual, this.actualIds)] as const);
+        : ([
+            this.masked(command, withoutExitRecord(expected), this.expectedIds),
+            this.masked(command, withoutExitRecord(actual), this.actualIds),
+          ] as const);
     this.differences.push(...differencesOf(output, normalize));
   }
 

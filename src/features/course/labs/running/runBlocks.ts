@@ -1,12 +1,15 @@
 import { type Change, diffLines } from 'diff';
 import { blocksIn, type ConsoleBlock, type Lab, type Scenario, type Step, variantOf } from '../format/lab';
 import { isCause } from '../masks/condense';
+import { withExitRecord } from './exitRecord';
 import { printsTeachingText } from './teachingText';
 
 /** Where commands run: in the simulation, or on a real cluster. */
 export interface CommandRunner {
   /** Runs a command, and returns its output with a line end. */
   run(command: string): Promise<{ readonly output: string; readonly exitCode: number }>;
+  /** What went wrong in the latest call of a tool. */
+  lastProblem?: string | undefined;
 }
 
 /** The output of a command, with a line end if it had none. */
@@ -69,8 +72,10 @@ export async function runBlock(
   afterEach: () => void = () => undefined,
 ): Promise<BlockOutput> {
   const outputs: string[] = [];
-  for (const { command } of block.entries) {
-    outputs.push((await runner.run(command)).output);
+  for (const entry of block.entries) {
+    runner.lastProblem = undefined;
+    const result = await runner.run(entry.command);
+    outputs.push(withExitRecord(entry, result, runner.lastProblem !== undefined));
     afterEach();
   }
   return { block, outputs };

@@ -28,7 +28,7 @@ export class ShellRefusal extends PhraseError {
 }
 
 const clockAdvice: Message = [
-  'The clock is manual, so sleep does not move it. Add "clock: script" to the front matter, or --clock script to init',
+  'The clock is manual, so sleep does not move it. Use "clock: script" in the front matter, or --clock script in init',
 ];
 
 /** A command of a lab has ended its shell, or has reached the time limit. */
