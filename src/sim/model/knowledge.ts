@@ -9,6 +9,7 @@ export const factKinds = [
   'release', // the Kafka release, whose rules the copy follows
   'topics', // the complete list of topics and partitions
   'brokers', // which brokers run and answer clients
+  'settings', // all settings of each topic and each running broker
   'minIsr',
   'uncleanElection',
   'controllerRoles', // the mode, and which brokers are KRaft voters
@@ -51,6 +52,18 @@ export interface Knowledge {
   readonly hasMixedMinIsr?: true;
   /** The original has told its feature levels. Otherwise the copy has those of a new cluster, such as the ELR. */
   readonly hasReadFeatures?: true;
+  /** Settings that the copy lacks, and that may change the result of any rehearsal. */
+  readonly droppedSettings?: readonly string[];
+  /** Settings that the copy lacks, and that may change only the result of a reassignment. */
+  readonly droppedPlanSettings?: readonly string[];
+  /** Kafka hides the topics that the user may not describe. */
+  readonly mayHideTopics?: true;
+  /** With ZooKeeper: the brokers whose metadata differed from the controller's. */
+  readonly staleBrokers?: readonly number[];
+  /** With ZooKeeper: the leaders and ISRs are those of one broker, which may have had old metadata. */
+  readonly hasUncomparedMetadata?: true;
+  /** By broker id and directory: the free bytes that the original has reported, plus those of the copied replicas. */
+  readonly dirCapacities?: Readonly<Record<number, Readonly<Record<string, number>>>>;
   readonly movingPartitions: number;
   /** An earlier release made the copy, and did not store what it read. */
   readonly isFromEarlierRelease?: true;

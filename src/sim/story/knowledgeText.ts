@@ -10,6 +10,7 @@ const descriptions: Readonly<Record<FactKind, { readonly name: Phrase; readonly 
   release: { name: ['the Kafka release (--profile chooses it)'] },
   topics: { name: ['the full list of topics'], commands: ['kafka-topics --describe', 'kafka-log-dirs --describe'] },
   brokers: { name: ['which brokers answer'], commands: ['kafka-log-dirs --describe'] },
+  settings: { name: ['the settings of brokers and topics'], commands: settingCommands },
   minIsr: { name: 'min.insync.replicas', commands: settingCommands },
   uncleanElection: { name: 'unclean.leader.election.enable', commands: settingCommands },
   controllerRoles: { name: ['which nodes are controllers'], commands: [brokerConfigsCommand] },
@@ -33,8 +34,20 @@ export const earlierReleaseText: Phrase = [
   'An earlier kafka-lab made this copy, and did not store which facts it read. Copy the cluster again.',
 ];
 
-/** One sentence for the facts that a copy assumes, one for those that it lacks, and one for unseen brokers. */
-export function* gapTexts({ facts, unseenTargets, assumedBroker, isFromEarlierRelease }: Knowledge): Iterable<Phrase> {
+export function droppedSettingsText(names: readonly string[]): Phrase {
+  return ['The copy lacks settings that may change a result: {0}', names.join(', ')];
+}
+
+export function staleBrokersText(ids: readonly number[]): Phrase {
+  return [
+    "These brokers have old metadata, so the controller may not reach them: {0}. Read the controller's log.",
+    ids.join(', '),
+  ];
+}
+
+/** One sentence for the facts that a copy assumes, one for those that it lacks, and one for each other gap. */
+export function* gapTexts(knowledge: Knowledge): Iterable<Phrase> {
+  const { facts, droppedSettings, staleBrokers, unseenTargets, assumedBroker, isFromEarlierRelease } = knowledge;
   if (isFromEarlierRelease) {
     yield earlierReleaseText;
     return;
@@ -44,6 +57,8 @@ export function* gapTexts({ facts, unseenTargets, assumedBroker, isFromEarlierRe
   const [assumed, missing] = [namesWith('assumed'), namesWith('missing')];
   if (assumed) yield ['Assumed, not read: {0}', assumed];
   if (missing) yield ['Missing in the copy: {0}', missing];
+  if (droppedSettings) yield droppedSettingsText(droppedSettings);
+  if (staleBrokers) yield staleBrokersText(staleBrokers);
   if (assumedBroker !== undefined)
     yield [
       'The text names only dead brokers, but one has answered. The copy assumes a running broker {0}.',
@@ -57,11 +72,13 @@ export function* gapTexts({ facts, unseenTargets, assumedBroker, isFromEarlierRe
 }
 
 /** Says that a fact was not read, and what the copy does instead. */
-export function unreadFactText({ facts }: Knowledge, kind: FactKind): Phrase {
+export function unreadFactText({ facts, mayHideTopics }: Knowledge, kind: FactKind): Phrase {
   if (kind === 'wholeSource')
     return [
       'Some lines or answers could not be read. Correct what kafka-lab init reported, and copy the cluster again.',
     ];
+  if (kind === 'topics' && facts.topics === 'assumed' && mayHideTopics)
+    return ['An authorizer hides the topics that the user may not describe. Only the log directories show them.'];
   if (kind === 'topics')
     return facts.topics === 'missing'
       ? ['The source is filtered or incomplete. It lacks topics, healthy partitions or their settings.']

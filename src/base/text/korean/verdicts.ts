@@ -108,4 +108,19 @@ export const verdictSentences = {
     '실제 도구는 전체 경로로 실행하세요. 상위 폴더의 시뮬레이션 클러스터를 쓰려면 KAFKA_LAB_HOME에 지정할 경로: {0}',
   'This result is about the cluster of a lab or a link, and not about your copy of a real cluster.':
     '이 결과는 실제 클러스터의 사본이 아니라 실습이나 링크의 클러스터에 대한 것입니다.',
+  'the settings of brokers and topics': '브로커와 토픽의 설정',
+  'The copy lacks settings that may change a result: {0}': '결과에 영향을 줄 수 있지만 사본에 없는 설정: {0}',
+  "These brokers have old metadata, so the controller may not reach them: {0}. Read the controller's log.":
+    '메타데이터가 오래된 브로커: {0}. 컨트롤러가 연결하지 못하고 있을 수 있으니 컨트롤러 로그를 확인하세요.',
+  'An authorizer hides the topics that the user may not describe. Only the log directories show them.':
+    'Authorizer가 조회 권한이 없는 토픽을 숨깁니다. 이런 토픽은 로그 디렉터리에서만 보입니다.',
+  'metadata of brokers': '브로커의 메타데이터',
+  'no controller answers': '응답하는 컨트롤러가 없음',
+  'Broker {0} needs {1} for this plan, but has only {2} of free space':
+    '브로커 {0}에는 이 계획에 {1}{이/가} 필요하지만 여유 공간이 {2}뿐입니다',
+  '{0} of broker {1} has only {2} of free space, and may get more. Name a directory with room in log_dirs.':
+    '브로커 {1}의 {0}에는 여유 공간이 {2}뿐인데 그보다 많은 데이터가 배치될 수 있습니다. log_dirs에 여유가 있는 디렉터리를 지정하세요.',
+  'free disk space was not checked': '디스크 여유 공간은 확인하지 않음',
+  'Not checked: whether the broker that answered had old metadata. A copy of the running cluster checks this.':
+    '응답한 브로커의 메타데이터가 최신인지는 확인하지 않았습니다. 실행 중인 클러스터를 직접 복사하면 확인합니다.',
 } as const;

@@ -29,3 +29,9 @@ export function* limitedTable(
   if (omittedCount > 0)
     yield translate(['Not listed: {0} (use --all)', omittedCount === 1 ? ['1 line'] : ['{0} lines', omittedCount]]);
 }
+
+/** "1.5 GB". The units are decimal, because throttles are usually decimal numbers. */
+export function sizeText(bytes: number): string {
+  const power = Math.min(Math.floor((String(bytes).length - 1) / 3), 4);
+  return power === 0 ? `${bytes} B` : `${(bytes / 1000 ** power).toFixed(1)} ${'kMGT'[power - 1]}B`;
+}

@@ -15,7 +15,7 @@ import { noLeader, type Partition } from '../../../sim/model/cluster';
 import { copyRateOf } from '../../../sim/model/copyRate';
 import { minInsyncReplicas } from '../../../sim/model/effectiveConfig';
 import { findPartition } from '../../../sim/model/findPartition';
-import { type Knowledge, knowledgeOf } from '../../../sim/model/knowledge';
+import { type FactKind, type Knowledge, knowledgeOf } from '../../../sim/model/knowledge';
 import { hasStaleMetadata } from '../../../sim/model/linkedNodes';
 import { addressText } from '../../../sim/model/listeners';
 import { servingBrokerIds } from '../../../sim/model/liveness';
@@ -29,11 +29,22 @@ import { fileBytes } from '../../common/command/arguments/fileBytes';
 import { type CliContext, CliRefusal, causeOf } from '../../common/command/context';
 import { type RackTest, sharedRackTest } from '../../common/harm/sharedRack';
 import { replicaObstacle } from '../../common/obstacles/replicaObstacles';
+import { type Arrival, checkSpace, placedReplicas } from './diskSpace';
 import { lastJoinMs } from './joinTimes';
 import { brokerRisks } from './risks';
 import { withTemporaryCopy } from './temporaryCopy';
+import { TestWrites, type WriteTarget } from './testWrites';
 import { type Follower, listsThrottledReplicas, slowestFollower, throttleRisks } from './throttles';
-import { type Judgement, judge, quorumLagUnknowns, stallUnknown, type Unknown, unknownsOf } from './verdict';
+import {
+  droppedSettingUnknowns,
+  finishedMoveUnknowns,
+  type Judgement,
+  judge,
+  quorumLagUnknowns,
+  stallUnknown,
+  type Unknown,
+  unknownsOf,
+} from './verdict';
 
 // kafka-reassign-partitions executes the plan on a temporary copy. The rule of throttles gives its duration.
 
@@ -108,32 +119,8 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
     const { folder } = copy;
     const planFile = join(folder, 'plan.json');
     fileSystem().write(planFile, plan);
-    const { server, plannedMoves, brokers, pace, late, begin, knowledge, faults, unknowns, isLow, isTiny } = copy.use(
-      (session) => {
-        return session.read((view) => {
-          const traffic = planTraffic(view, parseReassignments(toText(plan)), throttle);
-          const ids = new Set(
-            traffic.plannedMoves.flatMap(({ target, before }) => [...target.replicas, before.leader]),
-          );
-          // --throttle replaces the rates that the brokers have now.
-          const keepsThrottles = !throttle && listsThrottledReplicas(view);
-          const followers = traffic.plannedMoves.flatMap(newFollowers);
-          const slowest = keepsThrottles ? slowestFollower(view, followers) : undefined;
-          const faults = [...brokerRisks(view, (id) => ids.has(id)), ...throttleRisks([slowest])];
-          const knowledge = knowledgeOf(view);
-          const unknowns = [
-            ...unknownsOf(knowledge, keepsThrottles && !additional ? ['racks', 'throttles'] : ['racks']),
-            ...quorumLagUnknowns(view, []),
-          ];
-          // The real partitions may have records of which a copy knows nothing.
-          const hasData = traffic.brokers.length > 0 || (!!knowledge && followers.length > 0);
-          const isLow = !!throttle && hasData && canBeUsedUpByWrites(view, throttle);
-          const isTiny = throttle !== null && canBeUsedUp(view, throttle);
-          const begin = { nowMs: view.nowMs, offset: view.past.nextOffset() };
-          return { server: reachableServer(view), begin, isLow, isTiny, knowledge, faults, unknowns, ...traffic };
-        });
-      },
-    );
+    const before = copy.use((session) => session.read((view) => surveyPlan(view, toText(plan), options)));
+    const { server, plannedMoves, brokers, pace, late, begin, knowledge, faults, unknowns, isLow, isTiny } = before;
     // The duration is calculated, so the trial need not simulate the copying.
     copy.use((session) => session.change(causeOf(context), (turn) => setCopyRate(turn, undefined)));
     let failure: JavaException | undefined;
@@ -163,14 +150,16 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
     const wrongLogDirs = subject && 'replicaWithWrongDir' in subject ? [subject.replicaWithWrongDir] : [];
     if (exitCode !== 0 && wrongLogDirs.length === 0)
       throw refusalOf({ failure, message: toolMessage(texts) }, file, plan, knowledge);
-    const { partitions, waitMs } = await copy.useLastTime((session) => {
+    const { partitions, waitMs, refusedWrites } = await copy.useLastTime((session) => {
       session.settle();
+      const writes = new TestWrites(session, causeOf(context));
+      writes.writeTo(session.read((view) => plannedMoves.flatMap(({ target }) => writeTargetOf(view, target) ?? [])));
       return session.read((view) => {
         const sharesRack = sharedRackTest(view, servingBrokerIds(view));
         const moves = plannedMoves.map((move) => moveOf(view, move, sharesRack));
         if (throttle) faults.push(...tinyThrottleRisks(view, moves, throttle));
         const joinMs = lastJoinMs(view, late?.followers ?? [], begin.offset) ?? begin.nowMs;
-        return { partitions: moves, waitMs: joinMs - begin.nowMs };
+        return { partitions: moves, waitMs: joinMs - begin.nowMs, refusedWrites: writes.risks };
       });
     });
     const isComplete = partitions.every((move) => move.isComplete);
@@ -180,7 +169,10 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
     const durationMs = isComplete && copyMs !== null ? Math.max(copyMs, wait ? waitMs + late.copyMs : 0) : null;
     const canStall = isComplete && isLow;
     if (canStall) unknowns.push(stallUnknown);
-    const judgement = judgePlan(!isComplete || partitions.some(isWeakened), faults, unknowns, wrongLogDirs, knowledge);
+    const isHarmful = !isComplete || partitions.some(isWeakened);
+    // A harmful plan explains its refused writes.
+    if (!isHarmful) faults.push(...refusedWrites);
+    const judgement = judgePlan(isHarmful, faults, unknowns, wrongLogDirs, knowledge);
     return {
       isComplete,
       ...(canStall && { canStall }),
@@ -191,9 +183,49 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
       brokers,
       partitions,
       wrongLogDirs,
-      judgement,
+      judgement: before.isSpaceUnchecked ? { ...judgement, unchecked: ['freeSpace'] } : judgement,
     };
   });
+}
+
+/** What is known about a plan before it is executed. */
+function surveyPlan(view: StoredCluster, plan: string, { throttle, additional }: ReassignOptions) {
+  const { arrivals, ...traffic } = planTraffic(view, parseReassignments(plan), throttle ?? null);
+  const ids = new Set(traffic.plannedMoves.flatMap(({ target, before }) => [...target.replicas, before.leader]));
+  // --throttle replaces the rates that the brokers have now.
+  const keepsThrottles = !throttle && listsThrottledReplicas(view);
+  const followers = traffic.plannedMoves.flatMap(newFollowers);
+  const slowest = keepsThrottles ? slowestFollower(view, followers) : undefined;
+  const placed = placedReplicas(view, plan);
+  const space = checkSpace(view, arrivals, placed);
+  const knowledge = knowledgeOf(view);
+  const facts: FactKind[] = ['racks'];
+  if (keepsThrottles && !additional) facts.push('throttles');
+  if (placed.length > 0) facts.push('logDirs');
+  // The real partitions may have records of which a copy knows nothing.
+  const hasData = traffic.brokers.length > 0 || (!!knowledge && followers.length > 0);
+  return {
+    ...traffic,
+    server: reachableServer(view),
+    begin: { nowMs: view.nowMs, offset: view.past.nextOffset() },
+    isLow: !!throttle && hasData && canBeUsedUpByWrites(view, throttle),
+    isTiny: !!throttle && canBeUsedUp(view, throttle),
+    isSpaceUnchecked: space.isUnchecked,
+    knowledge,
+    faults: [...space.risks, ...brokerRisks(view, (id) => ids.has(id)), ...throttleRisks([slowest])],
+    unknowns: [
+      ...unknownsOf(knowledge, facts),
+      ...droppedSettingUnknowns(knowledge?.droppedPlanSettings),
+      ...quorumLagUnknowns(view, []),
+      ...finishedMoveUnknowns(view),
+      ...space.unknowns,
+    ],
+  };
+}
+
+function writeTargetOf(view: ClusterView, target: ZnodeReassignment): WriteTarget | undefined {
+  const partition = findPartition(view, target);
+  return partition && { ...partition, topic: view.topic(target.topic)! };
 }
 
 function isWeakened({ isBelowMinIsr, losesRack, sharesRack, replicas, replicasBefore }: Move): boolean {
@@ -219,7 +251,10 @@ function judgePlan(
     problem,
     ['The copy has its own directories, so the real broker may have this one.'],
   ];
-  return judge(isHarmful, faults, [{ fact: 'logDirs', text, commands: commandsThatPrint('logDirs') }, ...unknowns]);
+  return judge(isHarmful, faults, [
+    { fact: 'logDirs', text, commands: commandsThatPrint('logDirs') },
+    ...unknowns.filter(({ fact }) => fact !== 'logDirs'),
+  ]);
 }
 
 /** The error message of kafka-reassign-partitions, in one line. */
@@ -318,6 +353,7 @@ function planTraffic(view: StoredCluster, targets: readonly ZnodeReassignment[],
   // Nobody has read how fast the brokers of a real cluster copy.
   const copyRate = knowledgeOf(view) ? undefined : copyRateOf(view);
   const throttled: ThrottledReplica[] = [];
+  const arrivals: Arrival[] = [];
   const traffic = new Map<number, Traffic>();
   const serving = servingBrokerIds(view);
   const trafficOf = (broker: number) =>
@@ -325,7 +361,9 @@ function planTraffic(view: StoredCluster, targets: readonly ZnodeReassignment[],
   const addTraffic = (partition: Partition, brokerIds: readonly number[]) => {
     let sum = 0;
     for (const id of brokerIds) {
-      const bytes = serving.has(id) && !partition.isr.includes(id) ? missingBytes(view, partition, id) : 0;
+      if (!serving.has(id) || partition.isr.includes(id)) continue;
+      const bytes = missingBytes(view, partition, id);
+      arrivals.push({ partition, broker: id, bytes });
       if (bytes === 0) continue;
       trafficOf(partition.leader).sentBytes += bytes;
       trafficOf(id).receivedBytes += bytes;
@@ -347,6 +385,7 @@ function planTraffic(view: StoredCluster, targets: readonly ZnodeReassignment[],
   const isLimitedByMachine = copyRate !== undefined && copyRate <= (rate || copyRate) && copyMs >= 1000;
   return {
     plannedMoves,
+    arrivals,
     pace: isLimitedByMachine ? { copyMs, copyRate } : { copyMs: rate ? copyMs : null },
     late: lateFollowers(view, plannedMoves, throttled),
     brokers: [...traffic.values()].sort((one, other) => loadOf(other) - loadOf(one) || one.broker - other.broker),

@@ -4,7 +4,7 @@ import { durationPhrase } from '../../../base/text/durations';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { noLeader } from '../../../sim/model/cluster';
 import type { Canvas } from '../../common/command/printing/canvas';
-import { limitedTable, sentenceLines } from './layout';
+import { limitedTable, sentenceLines, sizeText } from './layout';
 import type { Move, Reassignment } from './reassign';
 import { paintIfSafe } from './verdict';
 
@@ -100,10 +100,4 @@ function problemsOf(move: Move): readonly Phrase[] {
   if (losesRack) problems.push(['in fewer racks than before']);
   if (sharesRack) problems.push(['two replicas in one rack, while another has none']);
   return problems;
-}
-
-/** "1.5 GB". The units are decimal, because throttles are usually decimal numbers. */
-function sizeText(bytes: number): string {
-  const power = Math.min(Math.floor((String(bytes).length - 1) / 3), 4);
-  return power === 0 ? `${bytes} B` : `${(bytes / 1000 ** power).toFixed(1)} ${'kMGT'[power - 1]}B`;
 }

@@ -1,7 +1,9 @@
 import { printEnvelope } from '../../../base/text/envelope';
 import type { Phrase } from '../../../base/text/phrase';
+import { knowledgeOf } from '../../../sim/model/knowledge';
 import { hasProcess, isBroker } from '../../../sim/model/liveness';
 import type { ClusterView } from '../../../sim/model/turn';
+import { staleBrokersText } from '../../../sim/story/knowledgeText';
 import { zooKeeperFailureOf, zooKeeperProblem } from '../../../sim/story/zooKeeperFailure';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { CheckFailed, type CliContext, CliRefusal, CliUsageError, causeOf } from '../../common/command/context';
@@ -21,7 +23,7 @@ import { reassignLines } from './reassignLines';
 import { onlyCopyText } from './risks';
 import { withTemporaryCopy } from './temporaryCopy';
 import { loseBrokers, type Restart, restartBrokers } from './trials';
-import { type Judgement, judge, judgementData, type Unknown, verdictLines } from './verdict';
+import { type Judgement, judge, judgementData, verdictLines } from './verdict';
 
 export interface RehearseOptions extends FormatOption {
   readonly all?: boolean;
@@ -118,7 +120,7 @@ export async function rehearseReassignment(
 ): Promise<void> {
   const canvas = await terminalCanvas(context);
   requireWorkingZooKeeper(context);
-  const result = withHiddenCopy(context, await reassign(context, plan, options));
+  const result = withFactsOfCopy(context, await reassign(context, plan, options));
   const { judgement, partitions, ...summary } = result;
   if (options.format === 'json')
     printEnvelope(context.print, 'rehearsed-reassignment', {
@@ -157,18 +159,25 @@ function requireWorkingZooKeeper(context: CliContext): void {
 
 async function onCopy<T extends Judged>(context: CliContext, action: (session: ClusterSession) => T): Promise<T> {
   requireWorkingZooKeeper(context);
-  return withHiddenCopy(context, await withTemporaryCopy(context, (copy) => copy.useLastTime(action)));
+  return withFactsOfCopy(context, await withTemporaryCopy(context, (copy) => copy.useLastTime(action)));
 }
 
 interface Judged {
   readonly judgement: Judgement;
 }
 
-/** A user who has copied a real cluster into this folder takes "safe" for an answer about that cluster. */
-function withHiddenCopy<T extends Judged>(context: CliContext, result: T): T {
+/** Adds what holds for every rehearsal in this folder, whatever it tries. */
+function withFactsOfCopy<T extends Judged>(context: CliContext, result: T): T {
+  const { verdict, risks, unknowns, unchecked = [] } = result.judgement;
+  const { staleBrokers, hasUncomparedMetadata } = knowledgeOf(context.open().view) ?? {};
   const text = hiddenCopyText(context);
-  if (!text) return result;
-  const { verdict, risks, unknowns } = result.judgement;
-  const hidden: Unknown = { fact: 'hiddenCopy', text, commands: [] };
-  return { ...result, judgement: judge(verdict === 'not safe', risks, [hidden, ...unknowns]) };
+  const judgement = judge(
+    verdict === 'not safe',
+    staleBrokers ? [staleBrokersText(staleBrokers), ...risks] : risks,
+    text ? [{ fact: 'hiddenCopy', text, commands: [] }, ...unknowns] : unknowns,
+  );
+  return {
+    ...result,
+    judgement: { ...judgement, unchecked: hasUncomparedMetadata ? [...unchecked, 'oldMetadata'] : unchecked },
+  };
 }

@@ -95,6 +95,7 @@ export function loseBrokers(session: ClusterSession, cause: CommandCause, broker
     ...outageRisks(survey),
     ...session.read((view) => [...brokerRisks(view, canReplace), ...catchUpRisks(view, brokers)]),
   ];
+  const finishedMoves = session.read(finishedMoveUnknowns);
   changeNodes(session, cause, 'broker', brokers, killNode);
   session.settle();
   const writes = new TestWrites(session, cause);
@@ -102,7 +103,11 @@ export function loseBrokers(session: ClusterSession, cause: CommandCause, broker
   return session.read((view) => {
     const hasController = view.controller.isAvailable(view);
     const outages = worstFirst(tracker.outagesSinceLastCall(view));
-    const unknowns = [...unknownsOf(knowledgeOf(view), ['controllerRoles']), ...quorumLagUnknowns(view, brokers)];
+    const unknowns = [
+      ...unknownsOf(knowledgeOf(view), ['controllerRoles']),
+      ...quorumLagUnknowns(view, brokers),
+      ...finishedMoves,
+    ];
     const judgement = judge(!hasController || outages.some(isWorseThanElection), risks, unknowns, writes.risks);
     return { brokers, hasController, outages, judgement, onlyCopies: survey.onlyCopies };
   });
@@ -157,7 +162,11 @@ export function restartBrokers(
   const ids = running.map(({ id }) => id).sort((one, other) => one - other);
   const beginMs = session.currentTimeMs;
   const firstOffset = session.read((view) => view.past.nextOffset());
-  const before = session.read((view) => ({ survey: surveyPartitions(view), moves: reassignmentRisks(view) }));
+  const before = session.read((view) => ({
+    survey: surveyPartitions(view),
+    moves: reassignmentRisks(view),
+    finishedMoves: finishedMoveUnknowns(view),
+  }));
   const behindBefore = ids.filter((id) => before.survey.outOfSyncIds.has(id));
   const lagging = session.read((view) => behindBefore.flatMap((id) => [...followersOn(view, id)]));
   // Settle first, so that the effects of earlier failures are not counted for the restarts.
@@ -237,7 +246,7 @@ export function restartBrokers(
       ...unknownsOf(knowledge, mayBeThrottled ? ['controllerRoles', 'throttles'] : ['controllerRoles']),
       ...quorumLagUnknowns(view, restartOrder),
       ...absentBrokerUnknowns(knowledge?.absentBrokers.filter((id) => !ids.includes(id)) ?? []),
-      ...finishedMoveUnknowns(hasMoves ? 0 : (knowledge?.movingPartitions ?? 0)),
+      ...before.finishedMoves,
     ];
     if (restarts.some(({ losesController }) => losesController)) {
       for (const { id } of stoppedVoters.filter(isBroker)) neededIds.add(id);

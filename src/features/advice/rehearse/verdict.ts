@@ -2,8 +2,14 @@ import { countPhrase, english, type Phrase } from '../../../base/text/phrase';
 import { voters } from '../../../sim/cluster/kraft/quorum';
 import { type FactKind, type Knowledge, knowledgeOf } from '../../../sim/model/knowledge';
 import { isBroker } from '../../../sim/model/liveness';
+import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../sim/model/turn';
-import { commandsThatPrint, earlierReleaseText, unreadFactText } from '../../../sim/story/knowledgeText';
+import {
+  commandsThatPrint,
+  droppedSettingsText,
+  earlierReleaseText,
+  unreadFactText,
+} from '../../../sim/story/knowledgeText';
 import type { Canvas } from '../../common/command/printing/canvas';
 import { wrapText } from './layout';
 
@@ -16,6 +22,8 @@ export interface Unknown {
     | 'quorumLag'
     | 'movingPartitions'
     | 'earlierRelease'
+    | 'droppedSettings'
+    | 'freeSpace'
     | 'hiddenCopy'
     | 'writeRate';
   readonly text: Phrase;
@@ -29,6 +37,8 @@ export interface Judgement {
   /** The reasons for "not safe" that the result's partitions do not show. */
   readonly risks: readonly Phrase[];
   readonly unknowns: readonly Unknown[];
+  /** What saved text never shows. It does not change the verdict, because no command could add it. */
+  readonly unchecked?: readonly ('freeSpace' | 'oldMetadata')[];
 }
 
 /**
@@ -50,7 +60,15 @@ export function judge(
  * The facts that every verdict depends on. The last active controller answers the other tools even after it has lost
  * its majority, so only `quorum` shows that leaders can be elected.
  */
-const basicFacts: readonly FactKind[] = ['wholeSource', 'topics', 'brokers', 'minIsr', 'reassignments', 'quorum'];
+const basicFacts: readonly FactKind[] = [
+  'wholeSource',
+  'topics',
+  'brokers',
+  'settings',
+  'minIsr',
+  'reassignments',
+  'quorum',
+];
 
 /**
  * What a copy would have to know for a verdict, but does not know.
@@ -59,10 +77,12 @@ const basicFacts: readonly FactKind[] = ['wholeSource', 'topics', 'brokers', 'mi
  */
 export function unknownsOf(knowledge: Knowledge | undefined, moreFacts: readonly FactKind[]): Unknown[] {
   if (!knowledge) return [];
-  if (knowledge.isFromEarlierRelease) return [{ fact: 'earlierRelease', text: earlierReleaseText, commands: [] }];
+  if (knowledge.isFromEarlierRelease || !knowledge.facts.settings)
+    return [{ fact: 'earlierRelease', text: earlierReleaseText, commands: [] }];
   const unknowns = [...basicFacts, ...moreFacts]
     .filter((fact) => knowledge.facts[fact] !== 'read')
     .map((fact): Unknown => ({ fact, text: unreadFactText(knowledge, fact), commands: commandsFor(knowledge, fact) }));
+  unknowns.push(...droppedSettingUnknowns(knowledge.droppedSettings));
   if (knowledge.laggingBrokers.length > 0)
     unknowns.push({
       fact: 'laggingBrokers',
@@ -73,6 +93,10 @@ export function unknownsOf(knowledge: Knowledge | undefined, moreFacts: readonly
       commands: ['kafka-topics --describe'],
     });
   return unknowns;
+}
+
+export function droppedSettingUnknowns(names: readonly string[] | undefined): readonly Unknown[] {
+  return names ? [{ fact: 'droppedSettings', text: droppedSettingsText(names), commands: [] }] : [];
 }
 
 function commandsFor({ hasMixedMinIsr }: Knowledge, fact: FactKind): readonly string[] {
@@ -113,9 +137,10 @@ export function absentBrokerUnknowns(ids: readonly number[]): readonly Unknown[]
   return [{ fact: 'absentBrokers', text, commands: ['kafka-topics --describe'] }];
 }
 
-/** The reassignments of the real cluster, after they have finished in the simulation. */
-export function finishedMoveUnknowns(count: number): readonly Unknown[] {
-  if (count === 0) return [];
+/** The reassignments of the real cluster, if they have finished in the simulation before the rehearsal. */
+export function finishedMoveUnknowns(view: StoredCluster): readonly Unknown[] {
+  const count = knowledgeOf(view)?.movingPartitions ?? 0;
+  if (count === 0 || [...view.reassigningPartitions()].flat().length >= count) return [];
   const text: Phrase = [
     'The real cluster was reassigning {0}. The copy does not know whether that has finished.',
     countPhrase(count, 'partition'),
@@ -131,19 +156,29 @@ export const stallUnknown: Unknown = {
 };
 
 /** The fields for `--format json`, which is never translated. */
-export function judgementData({ verdict, risks, unknowns }: Judgement) {
+export function judgementData({ verdict, risks, unknowns, unchecked = [] }: Judgement) {
   return {
     verdict,
     risks: risks.map(english),
     unknowns: unknowns.map((unknown) => ({ ...unknown, text: english(unknown.text) })),
+    ...(unchecked.length > 0 && { unchecked }),
   };
 }
 
+const oldMetadataText: Phrase = [
+  'Not checked: whether the broker that answered had old metadata. A copy of the running cluster checks this.',
+];
+
 /** The verdict, and its reasons as a list. */
-export function* verdictLines({ verdict, risks, unknowns }: Judgement, canvas: Canvas): Iterable<string> {
+export function* verdictLines(judgement: Judgement, canvas: Canvas): Iterable<string> {
+  const { verdict, risks, unknowns, unchecked = [] } = judgement;
   const { paint, translate } = canvas;
   const colour = { safe: paint.good, 'not safe': paint.bad, unknown: paint.warning }[verdict];
-  yield colour(translate([`Verdict: ${verdict}`]));
+  const heading: Phrase = [`Verdict: ${verdict}`];
+  const isSafe = verdict === 'safe';
+  const lacksSpace = verdict !== 'not safe' && unchecked.includes('freeSpace');
+  yield colour(translate(lacksSpace ? ['{0} ({1})', heading, ['free disk space was not checked']] : heading));
+  if (isSafe && unchecked.includes('oldMetadata')) yield* wrapText(paint.warning(translate(oldMetadataText)), canvas);
   for (const risk of risks) yield* wrapText(paint.bad(`- ${translate(risk)}`), canvas);
   if (verdict === 'not safe' && unknowns.length > 0) yield translate(['Also unknown:']);
   for (const { text } of unknowns) yield* wrapText(`- ${translate(text)}`, canvas);

@@ -78,7 +78,7 @@ export class BrokerConnection {
   private socket: Socket | undefined;
 
   constructor(
-    private readonly address: Address,
+    readonly address: Address,
     options: ClientOptions,
   ) {
     this.options = { ...defaults, ...options };

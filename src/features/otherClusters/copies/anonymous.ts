@@ -1,5 +1,6 @@
 import { isInternalTopic } from '../../../sim/model/topicNames';
-import type { SavedCluster } from './savedCluster';
+import { copiedCordon, cordonSetting } from './plan';
+import type { SavedBroker, SavedCluster } from './savedCluster';
 
 /** The digits of the new names. Letters come first, so that the names in a small cluster have only letters. */
 const characters = 'abcdefghijklmnopqrstuvwxyz0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ_-';
@@ -46,14 +47,35 @@ export function anonymize(cluster: SavedCluster): SavedCluster {
         .sort(([one], [other]) => one - other)
         .map(([id, dirs]) => [
           id,
-          dirs.map(({ hasFailed, sizes }, index) => ({
-            path: `/var/kafka/data-${id}${index > 0 ? `-${index + 1}` : ''}`,
-            hasFailed,
-            sizes: renameKeys(sizes, renamedPartition),
+          dirs.map((dir, index) => ({
+            ...dir,
+            path: neutralPath(id, index),
+            sizes: renameKeys(dir.sizes, renamedPartition),
           })),
         ]),
     ),
+    brokers: new Map([...cluster.brokers].map(([id, broker]) => [id, withNeutralCordons(cluster, id, broker)])),
     controllerPlan: { ...cluster.controllerPlan, clusterId: undefined },
+  };
+}
+
+function neutralPath(brokerId: number, index: number): string {
+  return `/var/kafka/data-${brokerId}${index > 0 ? `-${index + 1}` : ''}`;
+}
+
+/** A cordon of an unknown directory keeps its path. The copy leaves it out. */
+function withNeutralCordons(cluster: SavedCluster, id: number, broker: SavedBroker): SavedBroker {
+  const paths = cluster.logDirs.get(id)?.map(({ path }) => path) ?? [];
+  const renamed = (configs: Map<string, string>) => {
+    const dirs = copiedCordon(cluster, id, configs.get(cordonSetting))?.split(',');
+    const value = dirs?.map((dir) => (paths.includes(dir) ? neutralPath(id, paths.indexOf(dir)) : dir)).join();
+    return value === undefined ? configs : new Map([...configs, [cordonSetting, value]]);
+  };
+  const { dynamicConfigs, staticConfigs } = broker;
+  return {
+    ...broker,
+    dynamicConfigs: renamed(dynamicConfigs),
+    ...(staticConfigs && { staticConfigs: renamed(staticConfigs) }),
   };
 }
 

@@ -35,7 +35,14 @@ const sourcePrefix = /(?:^|,\s*)((?:DYNAMIC|STATIC|DEFAULT)_(?:[A-Z]+_)*CONFIG):
 /** --all prints these in every release, and rehearsals depend on them. If one is missing, lines were removed. */
 const alwaysPrinted: Readonly<Record<string, readonly string[]>> = {
   topic: ['min.insync.replicas', 'unclean.leader.election.enable'],
-  broker: ['min.insync.replicas', 'unclean.leader.election.enable', 'broker.rack', 'controlled.shutdown.enable'],
+  broker: [
+    'min.insync.replicas',
+    'unclean.leader.election.enable',
+    'broker.rack',
+    'controlled.shutdown.enable',
+    'message.max.bytes',
+    'replica.lag.time.max.ms',
+  ],
 };
 
 /** Parsers for the output of `kafka-configs --describe`: a heading for each entity, and a line for each setting. */
@@ -67,7 +74,7 @@ export function configParsers(output: Output): readonly EntryParser[] {
         const entity = sections.length === 0 ? entityOf(command) : undefined;
         if (entity) sections.push({ ...entity, location, isAll: command.options.has('--all'), settings: new Map() });
         const section = sections.at(-1);
-        if (isSensitive === 'true') noteHiddenSetting(cluster, key!);
+        if (isSensitive === 'true') cluster.hiddenNames.add(key!);
         // A setting that comes twice belongs to another entity, whose heading was removed.
         if (!section || section.settings.has(key!)) cluster.unreadLines.push(location);
         else section.settings.set(key!, isSensitive === 'true' ? [] : parseSynonyms(synonyms!));
@@ -138,6 +145,7 @@ function startBroker(cluster: SavedCluster, { name, isAll, settings }: Section, 
   // Only --all prints server.properties. The tool prints the heading also if the broker does not answer.
   if (!isAll || settings.size === 0 || (isPartial && broker.staticConfigs)) return;
   broker.staticConfigs = new Map();
+  broker.printedNames = new Set(settings.keys());
   if (isPartial) cluster.brokersWithPartialConfigs.add(id);
   else cluster.brokersWithPartialConfigs.delete(id);
 }
@@ -158,11 +166,6 @@ function addToTopic(cluster: SavedCluster, { name, settings, location }: Section
   // A part of the settings must not look like all of them.
   if (!known && (hasBrokerConfigs || values.length === 0)) cluster.unreadLines.push(location);
   else if (!hasBrokerConfigs) cluster.topicConfigs.set(name!, new Map([...(known ?? []), ...values]));
-}
-
-/** Notes a setting whose value a broker does not show. A broker hides every setting whose type it does not know. */
-export function noteHiddenSetting(cluster: SavedCluster, name: string): void {
-  if (name.endsWith('.replication.throttled.rate')) cluster.hasHiddenThrottle = true;
 }
 
 /** Stores the value that a setting has from one source, such as STATIC_BROKER_CONFIG. */

@@ -3,19 +3,20 @@ import type { Phrase } from '../../../base/text/phrase';
 import { firstBrokerPort } from '../../../sim/cluster/newNodes';
 import type { CommandCause } from '../../../sim/model/causes';
 import type { ControllerPlan, PlannedBroker } from '../../../sim/model/clusterPlan';
-import { knowledgeMetaName } from '../../../sim/model/knowledge';
+import { type Knowledge, knowledgeMetaName } from '../../../sim/model/knowledge';
 import { bootstrapServer } from '../../../sim/model/ports';
 import { offsetsTopic } from '../../../sim/model/topicNames';
 import { killNodesLongAgo } from '../../../sim/operations/copiedState';
 import { importedSnapshotName, saveSnapshot } from '../../../storage/files/snapshots';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { deadNodes, deleteMarkedTopics, setPartitions } from './currentState';
+import { droppedSettingsOf } from './droppedSettings';
 import { knowledgeAbout, type UserChoice } from './knowledge';
 import { assignLogDirs, setFailedDirsAndThrottledFetches, setLogs } from './logs';
 import { plannedBrokers, plannedControllers } from './plan';
 import { commitGroups, type Omissions, populateCluster } from './populate';
 import { knowledgeTexts, omissionTexts, reportOf } from './report';
-import type { SavedCluster } from './savedCluster';
+import { isListedByZooKeeper, type SavedCluster } from './savedCluster';
 
 // Saved output (readSaved.ts) and a running cluster (running) both give a `SavedCluster`, which becomes ordinary
 // records here. A copied log has only a size. Replication, throttles and kafka-log-dirs use it as if the records
@@ -34,19 +35,20 @@ export interface CopyPlan {
 }
 
 export function planCopy(cluster: SavedCluster, profile: Profile, cause: CommandCause, choice: UserChoice): CopyPlan {
-  const omissions: Omissions = { configs: new Set(), groups: new Set() };
+  const omissions: Omissions = { configs: new Set(), ambiguousConfigs: new Set(), groups: new Set() };
   const keepsVoters = choice.controllers === undefined;
   const controllerPlan = plannedControllers(profile, cluster, keepsVoters);
   const deadIds = deadNodes(cluster, controllerPlan.voters ?? []);
   const named = plannedBrokers(profile, cluster);
-  const areAllDead = named.length > 0 && named.every(({ id }) => deadIds.includes(id));
+  const hasUnnamedBroker =
+    named.length > 0 && named.every(({ id }) => deadIds.includes(id)) && !isListedByZooKeeper(cluster);
   let assumedBroker = (named.at(-1)?.id ?? 0) + 1;
   while (controllerPlan.voters?.includes(assumedBroker)) assumedBroker++;
-  const brokers = areAllDead ? plannedBrokers(profile, cluster, [assumedBroker]) : named;
+  const brokers = hasUnnamedBroker ? plannedBrokers(profile, cluster, [assumedBroker]) : named;
   const brokerIds = brokers.map(({ id }) => id);
-  const knowledge = {
+  let knowledge: Knowledge = {
     ...knowledgeAbout(cluster, { profile, brokerIds, deadIds, voters: controllerPlan.voters, choice }),
-    ...(areAllDead && { assumedBroker }),
+    ...(hasUnnamedBroker && { assumedBroker }),
   };
   let bootstrapAddress = '';
   return {
@@ -57,6 +59,10 @@ export function planCopy(cluster: SavedCluster, profile: Profile, cause: Command
       session.inOneTransaction(() => {
         session.change(cause, (turn) => {
           populateCluster(turn, cluster, omissions);
+          // The fact `minIsr` has its own rule for brokers that differ.
+          omissions.ambiguousConfigs.delete('min.insync.replicas');
+          const dropped = droppedSettingsOf(turn, cluster, [...omissions.configs, ...omissions.ambiguousConfigs]);
+          knowledge = { ...knowledge, ...dropped };
           assignLogDirs(turn, cluster);
           // The groups' offsets are appended to __consumer_offsets next, so its logs must be set first.
           setLogs(turn, cluster, (topic) => topic === offsetsTopic);

@@ -92,7 +92,10 @@ const kcatJson = object({
   ),
 });
 
-function addLogDirs(printed: InferOutput<typeof logDirsJson>, { cluster: { brokers, logDirs } }: Output): void {
+function addLogDirs(printed: InferOutput<typeof logDirsJson>, { cluster, command }: Output): void {
+  const { brokers, logDirs } = cluster;
+  const lacksState = printed.brokers.some((broker) => broker.logDirs.some(({ error }) => error === undefined));
+  if (lacksState || command.options.has('--topic-list')) cluster.hasPartialLogDirs = true;
   for (const { broker: id, logDirs: dirs } of printed.brokers) {
     if (!brokers.has(id)) brokers.set(id, { dynamicConfigs: new Map() });
     if (dirs.length > 0) logDirs.set(id, dirs.map(dirOf));

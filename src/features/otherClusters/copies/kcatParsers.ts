@@ -54,7 +54,14 @@ export class KcatListing {
       return;
     }
     this.earlierTopic = cluster.topics.get(name);
-    this.topic = { isMarkedForDeletion: false, ...this.earlierTopic, location, partitionCount, partitions: new Map() };
+    this.topic = {
+      isMarkedForDeletion: false,
+      ...this.earlierTopic,
+      isFromZooKeeper: false,
+      location,
+      partitionCount,
+      partitions: new Map(),
+    };
     cluster.topics.set(name, this.topic);
   }
 

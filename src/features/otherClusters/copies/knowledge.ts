@@ -6,8 +6,9 @@ import { type FactState, type Knowledge, throttledReplicasConfigs } from '../../
 import { offsetsTopic } from '../../../sim/model/topicNames';
 import { unseenTargets } from './currentState';
 import { showsRelease } from './likelyProfile';
-import { areBrokerConfigsComplete, brokersWithRole, knownVoters } from './plan';
-import type { Gap, SavedCluster, SavedTopic } from './savedCluster';
+import { areBrokerConfigsComplete, brokersWithRole, configuredVoters, knownVoters } from './plan';
+import { type Gap, isListedByZooKeeper, type SavedCluster, type SavedDir, type SavedTopic } from './savedCluster';
+import { hasAllLogDirs, mayHideTopics, topicListState } from './topicList';
 
 /** The nodes of a copy, and what the user has said about them with the options of `init`. */
 export interface CopiedNodes {
@@ -38,25 +39,24 @@ export function knowledgeAbout(cluster: SavedCluster, nodes: CopiedNodes): Knowl
   const runningIds = brokerIds.filter((id) => !deadIds.includes(id));
   const topics = [...cluster.topics.values()];
   const hasAllBrokerConfigs = areBrokerConfigsComplete(cluster, runningIds);
-  // The output of --all has a line for every setting, unless the user has deleted that line.
-  const isKnownForBrokers = (name: string) =>
-    hasAllBrokerConfigs && (cluster.apiVersions !== undefined || cluster.settingNames.has(name));
   // A topic's line shows a setting that is not Kafka's default. But with --zookeeper or an old tool it does not show
   // the brokers' values, so a setting that is not shown is known only together with the brokers' settings.
   const isUncleanElectionKnown = ([topic, { nonDefaultConfigs }]: [string, SavedTopic]) =>
     [nonDefaultConfigs, cluster.topicConfigs.get(topic)].some(
-      (configs) => configs !== undefined && (isKnownForBrokers(uncleanName) || configs.has(uncleanName)),
+      (configs) => configs !== undefined && (hasAllBrokerConfigs || configs.has(uncleanName)),
     );
   const minIsrValues = brokerMinIsrValues(cluster, nodes.profile);
   const hasMixedMinIsr = minIsrValues.size > 1;
   // A topic's line has the topic's own value, or that of the one broker that answered. Another broker can lead.
   const isMinIsrKnown = ([topic, { nonDefaultConfigs }]: [string, SavedTopic]) => {
     const [overrides, shown] = [cluster.topicConfigs.get(topic), nonDefaultConfigs?.get(minIsrName)];
-    if (!isKnownForBrokers(minIsrName)) return nonDefaultConfigs !== undefined && overrides?.has(minIsrName) === true;
+    if (!hasAllBrokerConfigs) return nonDefaultConfigs !== undefined && overrides?.has(minIsrName) === true;
     if (overrides) return true;
     return nonDefaultConfigs !== undefined && !(hasMixedMinIsr && shown !== undefined && minIsrValues.has(shown));
   };
-  const quorumLag = [...cluster.quorumLag]
+  // The quorum's leader forgets a broker that has not fetched for some minutes.
+  const unlistedIds = cluster.hasVoterStates ? runningIds.filter((id) => !cluster.quorumMembers.has(id)) : [];
+  const quorumLag = [...new Set([...cluster.quorumLag, ...unlistedIds])]
     .filter((id) => !deadIds.includes(id) && (brokerIds.includes(id) || knownVoters(cluster)?.includes(id)))
     .sort((one, other) => one - other);
   const targets = unseenTargets(cluster);
@@ -65,12 +65,19 @@ export function knowledgeAbout(cluster: SavedCluster, nodes: CopiedNodes): Knowl
   const hasGap = (...parts: readonly Gap['part'][]) =>
     [...cluster.gaps.values()].some(({ part }) => parts.includes(part));
   const hasRack = (id: number) => cluster.racks.has(id) || areBrokerConfigsComplete(cluster, [id]);
+  const hasConfigs = ([topic, { nonDefaultConfigs }]: [string, SavedTopic]) =>
+    nonDefaultConfigs !== undefined || cluster.topicConfigs.has(topic);
+  const hasHiddenThrottle = [...cluster.hiddenNames].some((name) => name.endsWith('.replication.throttled.rate'));
+  const topicList = topicListState(cluster, runningIds);
+  const usesZooKeeper = !controllerOf(nodes.profile).quorum.brokersUseKraft;
+  const dirCapacities = dirCapacitiesOf(cluster);
   return {
     facts: {
       wholeSource: readOrMissing(cluster.unreadLines.length === 0 && ![...cluster.gaps.values()].some(isFailure)),
       release: readOrAssumed(nodes.choice.hasProfile || showsRelease(cluster, nodes.profile.id)),
-      topics: hasGap('whole topics') ? 'missing' : topicListState(cluster),
+      topics: hasGap('whole topics') ? 'missing' : topicList,
       brokers: readOrAssumed(isTrueForAll(runningIds, (id) => hasAnswered(cluster, id))),
+      settings: readOrAssumed(hasAllBrokerConfigs && [...cluster.topics].every(hasConfigs)),
       minIsr: readOrAssumed([...cluster.topics].every(isMinIsrKnown)),
       uncleanElection: readOrAssumed([...cluster.topics].every(isUncleanElectionKnown)),
       ...controllerStates(cluster, nodes, runningIds),
@@ -78,12 +85,12 @@ export function knowledgeAbout(cluster: SavedCluster, nodes: CopiedNodes): Knowl
         cluster.controllerPlan.activeId !== undefined && nodes.choice.controllers === undefined,
       ),
       reassignments: readOrMissing(isFromKafkaTopics || cluster.completeLists.has('reassignments')),
-      throttles: readOrMissing(!listsThrottledReplicas(cluster) || (hasAllBrokerConfigs && !cluster.hasHiddenThrottle)),
+      throttles: readOrMissing(!listsThrottledReplicas(cluster) || (hasAllBrokerConfigs && !hasHiddenThrottle)),
       racks: readOrMissing(brokerIds.every(hasRack) || (hasAllBrokerConfigs && !usesRacks(cluster))),
-      logDirs: readOrMissing(isTrueForAll(runningIds, (id) => cluster.logDirs.has(id))),
+      logDirs: readOrMissing(hasAllLogDirs(cluster, runningIds)),
       offsets: readOrMissing(cluster.offsets.latest.size > 0 && !hasGap('offsets of topics')),
       groups: readOrMissing(
-        hasAllGroups(cluster) && !hasGap('offsets of groups', 'settings, logs and groups of brokers'),
+        hasAllGroups(cluster, topicList) && !hasGap('offsets of groups', 'settings, logs and groups of brokers'),
       ),
     },
     absentBrokers: deadIds.filter((id) => brokerIds.includes(id)),
@@ -92,7 +99,32 @@ export function knowledgeAbout(cluster: SavedCluster, nodes: CopiedNodes): Knowl
     ...(targets.length > 0 && { unseenTargets: targets }),
     ...(hasMixedMinIsr && { hasMixedMinIsr }),
     ...(cluster.controllerPlan.features && { hasReadFeatures: true }),
+    ...(topicList === 'assumed' && mayHideTopics(cluster) && { mayHideTopics: true }),
+    ...(cluster.staleBrokers.length > 0 && { staleBrokers: cluster.staleBrokers }),
+    ...(usesZooKeeper && !cluster.apiVersions && !isListedByZooKeeper(cluster) && { hasUncomparedMetadata: true }),
+    ...(dirCapacities.size > 0 && { dirCapacities: Object.fromEntries(dirCapacities) }),
   };
+}
+
+/** Only for the brokers that have reported the free space of all their working directories. */
+function dirCapacitiesOf({ logDirs, topics }: SavedCluster): ReadonlyMap<number, Record<string, number>> {
+  const capacities = new Map<number, Record<string, number>>();
+  for (const [id, dirs] of logDirs) {
+    const working = dirs.filter(({ hasFailed }) => !hasFailed);
+    if (working.length === 0 || working.some(({ freeBytes }) => freeBytes === undefined)) continue;
+    // A log that is no replica any more stays on the disk, and the copy does not have it.
+    const isReplica = (name: string) => {
+      const at = name.lastIndexOf('-');
+      return topics
+        .get(name.slice(0, at))
+        ?.partitions.get(Number(name.slice(at + 1)))
+        ?.replicas.includes(id);
+    };
+    const capacityOf = ({ freeBytes, sizes }: SavedDir) =>
+      [...sizes].reduce((sum, [name, bytes]) => sum + (isReplica(name) ? bytes : 0), freeBytes!);
+    capacities.set(id, Object.fromEntries(working.map((dir) => [dir.path, capacityOf(dir)])));
+  }
+  return capacities;
 }
 
 /** The values of min.insync.replicas that are in effect on the brokers whose settings are known. */
@@ -133,34 +165,9 @@ function usesRacks({ racks, brokers }: SavedCluster): boolean {
 }
 
 /** A cluster without the offsets topic has no groups. Without a visible command, saved groups count as all groups. */
-function hasAllGroups(cluster: SavedCluster): boolean {
+function hasAllGroups(cluster: SavedCluster, topicList: FactState): boolean {
   if (cluster.completeLists.has('groups') || cluster.groups.size > 0) return true;
-  return topicListState(cluster) === 'read' && !cluster.topics.has(offsetsTopic);
-}
-
-/**
- * The output of `kafka-topics --describe --topic orders` looks like that of a cluster with one topic. So the list is
- * read only if the command is visible, or if another tool has printed the same topics.
- */
-function topicListState(cluster: SavedCluster): FactState {
-  const { topics, topicFilters, completeLists, topicConfigs, logDirs, offsets, reassignments } = cluster;
-  const isKnownComplete = completeLists.has('topics');
-  if (topicFilters.size > 0 && !isKnownComplete) return 'missing';
-  if (!cluster.apiVersions && [...topics.values()].some(({ partitionCount }) => partitionCount === undefined))
-    return 'missing';
-  const topicOf = (partition: string) => partition.slice(0, partition.lastIndexOf('-'));
-  const inLogDirs = new Set<string>();
-  for (const dirs of logDirs.values()) {
-    for (const { sizes } of dirs) for (const partition of sizes.keys()) inLogDirs.add(topicOf(partition));
-  }
-  const otherLists = [inLogDirs, new Set(topicConfigs.keys()), new Set([...offsets.latest.keys()].map(topicOf))];
-  const mentioned = [...otherLists.flatMap((names) => [...names]), ...[...reassignments.keys()].map(topicOf)];
-  if (mentioned.some((name) => !topics.has(name))) return 'missing';
-  if (isKnownComplete || cluster.apiVersions) return 'read';
-  // A user who describes one topic often saves its settings or offsets too, so these confirm only a list with the
-  // offsets topic. kafka-log-dirs is rarely limited to a topic.
-  const hasOwnTopics = topics.has(offsetsTopic) && topics.size > 1;
-  return readOrAssumed(inLogDirs.size > 0 || (hasOwnTopics && otherLists.some((names) => names.size === topics.size)));
+  return topicList === 'read' && !cluster.topics.has(offsetsTopic);
 }
 
 function controllerStates(
@@ -183,7 +190,8 @@ function controllerStates(
   const areAllCombined = runningIds.every((id) => combinedIds.includes(id) || savedVoters?.includes(id));
   const isNoneCombined = combinedIds.length === 0 && !savedVoters?.some((id) => brokerIds.includes(id));
   // A voter can lag although its broker answers, so only the output of kafka-metadata-quorum shows a healthy quorum.
-  const showsLag = cluster.hasVoterStates || cluster.areVotersCaughtUp;
+  const hasAllRows = cluster.hasVoterStates && !lacksVoter(cluster);
+  const showsLag = hasAllRows || cluster.areVotersCaughtUp;
   if (choice.controllers === 'combined') {
     const hasOtherVoters = knownVoters(cluster)?.some((id) => !brokerIds.includes(id)) === true;
     const areRolesKnown = !showsKraft || (areAllCombined && !hasOtherVoters);
@@ -193,11 +201,19 @@ function controllerStates(
   const hasAllVoters = knownVoters(cluster) !== undefined;
   return {
     controllerRoles: readOrAssumed(hasAllVoters || isTrueForAll(runningIds, (id) => withRoles.includes(id))),
-    // --status does not show a voter that has just died. But such a voter is missed among the brokers.
-    quorum: readOrAssumed(
-      hasAllVoters && (cluster.hasVoterStates || (showsLag && voters!.every((id) => brokerIds.includes(id)))),
-    ),
+    // --status shows neither a voter that has just died nor the lag of an observer. A dead broker is missed anyway.
+    quorum: readOrAssumed(hasAllVoters && (hasAllRows || (showsLag && haveSameIds(voters!, brokerIds)))),
   };
+}
+
+function haveSameIds(ids: readonly number[], otherIds: readonly number[]): boolean {
+  return ids.length === otherIds.length && ids.every((id) => otherIds.includes(id));
+}
+
+/** Whether the quorum's table lacks a row. The brokers of a dynamic quorum may still list voters that have left. */
+function lacksVoter(cluster: SavedCluster): boolean {
+  const { voters = [], features } = cluster.controllerPlan;
+  return !features?.['kraft.version'] && configuredVoters(cluster)?.some((id) => !voters.includes(id)) === true;
 }
 
 function replicaStates(

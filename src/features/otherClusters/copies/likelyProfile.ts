@@ -1,23 +1,25 @@
 import { apiVersions } from '../../../base/profiles/apiVersions';
 import { configCatalog } from '../../../base/profiles/configs/configCatalog';
+import { isReadByBroker } from '../../../base/profiles/configs/pluginConfigs';
 import { type PrintedElr, printedElr } from '../../../base/profiles/printedElr';
 import type { ProfileId } from '../../../base/profiles/profile';
 import { defaultProfileId, profiles } from '../../../base/profiles/profiles';
 import { apiKeys } from '../../../base/protocol/apiKeys';
+import { checkTopicConfigs } from '../../../sim/cluster/configs/checkTopicConfigs';
 import { areBrokerConfigsComplete, isMissingInSomeTopic } from './plan';
 import type { SavedCluster } from './savedCluster';
 
 /** How `kafka-topics --describe` prints the ELR (eligible leader replicas), from the oldest release to the newest. */
 const elrColumns: readonly PrintedElr[] = ['absent', 'not-available', 'shown'];
 /** How much each kind of difference adds to the distance between a cluster and a profile. The nearest profile wins. */
-const weights = { mode: 1e6, elrColumn: 1e4, setting: 10 };
+const weights = { mode: 1e6, format: 1e5, elrColumn: 1e4, setting: 10 };
 /** Settings that a broker has only with ZooKeeper, or only with KRaft. They show the cluster's mode. */
 const modeSettings = ['zookeeper.connect', 'process.roles'];
 
 /**
- * The profile that is most similar to the cluster. The criteria, in this order: the same mode (if known), the same
- * printed columns, the same settings. For a running cluster, only the API versions decide. Of equally similar
- * profiles, the default one wins, or else the newest.
+ * The profile that is most similar to the cluster. The criteria, in this order: the same mode (if known), the
+ * topics' message formats, the same printed columns, the same settings. For a running cluster, only the API versions
+ * decide. Of equally similar profiles, the default one wins, or else the newest.
  */
 export function likelyProfile(cluster: SavedCluster): ProfileId {
   const distance = distanceFrom(cluster);
@@ -31,12 +33,26 @@ export function showsRelease(cluster: SavedCluster, id: ProfileId): boolean {
   return hasAllSettings(cluster) && distanceFrom(cluster)(id) < weights.setting;
 }
 
+const formatSetting = 'message.format.version';
+
+/** Whether a topic's setting names a message format of a later release. A topic with it would refuse every change. */
+export function isUnknownFormat(id: ProfileId, name: string, value: string): boolean {
+  if (name !== formatSetting) return false;
+  const catalog = configCatalog(id);
+  return catalog.topic.has(name) && checkTopicConfigs(catalog, new Map([[name, value]])) !== undefined;
+}
+
 function hasAllSettings(cluster: SavedCluster): boolean {
   return [...cluster.brokers.keys()].some((id) => areBrokerConfigsComplete(cluster, [id]));
 }
 
 function distanceFrom(cluster: SavedCluster): (id: ProfileId) => number {
-  const { brokers, printedElr: elr, settingNames } = cluster;
+  const { brokers, printedElr: elr, settingNames, hiddenNames, topics, topicConfigs } = cluster;
+  const ofTopics = [
+    ...topicConfigs.values(),
+    ...[...topics.values()].map(({ nonDefaultConfigs }) => nonDefaultConfigs),
+  ];
+  const formats = [...new Set(ofTopics.flatMap((configs) => configs?.get(formatSetting) ?? []))];
   const staticNames = new Set([...brokers.values()].flatMap(({ staticConfigs }) => [...(staticConfigs?.keys() ?? [])]));
   // Only KRaft has voters.
   const foundModeSettings = cluster.controllerPlan.voters
@@ -48,8 +64,10 @@ function distanceFrom(cluster: SavedCluster): (id: ProfileId) => number {
       foundModeSettings.length > 0 && !foundModeSettings.some((name) => name in profiles[id].serverProperties);
     const columns = Math.abs(elrColumns.indexOf(printedElr[id]) - elrColumns.indexOf(elr));
     const { topic, broker, dynamicOnlyBroker } = configCatalog(id);
+    // A broker also prints the lines for its listeners and plugins. It hides the values of those that it does not know.
     const unknownSettings = [...settingNames].filter(
-      (name) => ![topic, broker, dynamicOnlyBroker].some((known) => known.has(name)),
+      (name) =>
+        !hiddenNames.has(name) && !topic.has(name) && !dynamicOnlyBroker.has(name) && !isReadByBroker(name, broker),
     ).length;
     // A new cluster of this profile sets these defaults for all brokers, so every topic would show them.
     const missingDefaults = profiles[id].initialDefaultBrokerConfigs.filter((name) =>
@@ -60,7 +78,8 @@ function distanceFrom(cluster: SavedCluster): (id: ProfileId) => number {
       ? [...broker.values()].filter(({ name, isInternal }) => !isInternal && !settingNames.has(name)).length
       : 0;
     const settings = (unknownSettings + missingSettings) * weights.setting + missingDefaults;
-    return (isOtherMode ? weights.mode : 0) + columns * weights.elrColumn + settings;
+    const format = formats.some((value) => isUnknownFormat(id, formatSetting, value)) ? weights.format : 0;
+    return (isOtherMode ? weights.mode : 0) + format + columns * weights.elrColumn + settings;
   };
 }
 

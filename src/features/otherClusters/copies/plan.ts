@@ -1,11 +1,12 @@
 import { configCatalog } from '../../../base/profiles/configs/configCatalog';
 import type { Profile } from '../../../base/profiles/profile';
-import { plainText } from '../../../base/profiles/settingValues';
+import { plainText, settingValue } from '../../../base/profiles/settingValues';
 import { checkServerProperties } from '../../../sim/cluster/configs/checkServerProperties';
 import { controllerOf } from '../../../sim/cluster/controllers';
 import { fillPlaceholders } from '../../../sim/cluster/newNodes';
 import { noLeader } from '../../../sim/model/cluster';
 import type { ControllerPlan, PlannedBroker } from '../../../sim/model/clusterPlan';
+import { reportedDir } from '../../../sim/model/logDirs';
 import type { SavedCluster } from './savedCluster';
 
 // `kafka-lab init --like` creates a simulated cluster (the copy) from a real cluster (the original). This file plans
@@ -17,14 +18,25 @@ const neverCopied = new RegExp(
   [
     /^(?:broker\.id|node\.id|process\.roles|super\.users|(?:metadata\.|cordoned\.)?log\.dirs?)$/,
     /^(?:advertised\.)?(?:host\.name|port)$/,
-    /^(?:zookeeper(?!\.session\.timeout)|controller\.quorum|security|sasl|principal|remote\.log|config)\./,
+    /^(?:zookeeper(?!\.session\.timeout)|security|sasl|principal|remote\.log|config)\./,
+    /^controller\.quorum\.(?!.*\.ms$)/,
     /listener|ssl\.|password|secret|master\.key|ip\.overrides|\.class(?:es|\.name)?$|reporters$|protocol\.version$/,
   ]
     .map(({ source }) => source)
     .join('|'),
 );
 
-/** Whether `init --like` never copies this broker setting, such as an address, directory, role, class or secret. */
+export const cordonSetting = 'cordoned.log.dirs';
+
+/** A broker's value of cordoned.log.dirs for the copy; undefined if it names a directory that the copy lacks. */
+export function copiedCordon({ logDirs }: SavedCluster, id: number, value: string | undefined): string | undefined {
+  if (value === undefined) return undefined;
+  const dirs = settingValue(cordonSetting, value).map(reportedDir);
+  const isKnown = (dir: string) => dir === '*' || logDirs.get(id)?.some(({ path }) => path === dir);
+  return dirs.every(isKnown) ? dirs.join() : undefined;
+}
+
+/** Whether `init --like` never copies this broker setting as it is, such as an address, directory, class or secret. */
 export function isNeverCopied(name: string): boolean {
   return neverCopied.test(name);
 }
@@ -57,8 +69,12 @@ export function brokersWithRole({ brokers }: SavedCluster, role: 'broker' | 'con
 }
 
 /** The ids of all KRaft voters, from the quorum or from controller.quorum.voters; undefined if unknown. */
-export function knownVoters({ controllerPlan, brokers }: SavedCluster): readonly number[] | undefined {
-  if (controllerPlan.voters) return controllerPlan.voters;
+export function knownVoters(cluster: SavedCluster): readonly number[] | undefined {
+  return cluster.controllerPlan.voters ?? configuredVoters(cluster);
+}
+
+/** The ids in a broker's controller.quorum.voters; undefined if no broker has that setting. */
+export function configuredVoters({ brokers }: SavedCluster): readonly number[] | undefined {
   for (const { staticConfigs } of brokers.values()) {
     const ids = staticConfigs?.get('controller.quorum.voters')?.match(/\d{1,10}(?=@)/g);
     if (ids) return [...new Set(ids.map(Number))];
@@ -79,8 +95,9 @@ export function plannedBrokers(
   for (const { partitions } of cluster.topics.values())
     for (const { replicas } of partitions.values()) for (const id of replicas) ids.add(id);
   const shared = sharedProperties(cluster);
-  const canCopy = createCopyCheck(profile);
-  const fallback = shared ? brokerProperties(profile, shared, canCopy) : likelyProperties(profile, cluster);
+  const copyOf = createCopier(profile);
+  const hasCordons = configCatalog(profile.id).broker.has(cordonSetting);
+  const fallback = shared ? brokerProperties(profile, copyOf(shared)) : likelyProperties(profile, cluster);
   return [...ids]
     .sort((one, other) => one - other)
     .map((id) => {
@@ -88,10 +105,12 @@ export function plannedBrokers(
       const rack = cluster.racks.get(id);
       // Failed directories come last. The first directory has the metadata log, and a broker cannot run without it.
       const dirs = cluster.logDirs.get(id)?.toSorted((one, other) => Number(one.hasFailed) - Number(other.hasFailed));
+      const cordon = hasCordons && copiedCordon(cluster, id, staticConfigs?.get(cordonSetting));
       const properties = {
-        ...(staticConfigs ? brokerProperties(profile, staticConfigs, canCopy) : fallback),
+        ...(staticConfigs ? brokerProperties(profile, copyOf(staticConfigs)) : fallback),
         ...(rack && { 'broker.rack': rack }),
         ...(dirs && { 'log.dirs': dirs.map(({ path }) => path).join() }),
+        ...(cordon && { [cordonSetting]: cordon }),
       };
       return { id, properties };
     });
@@ -112,41 +131,35 @@ export function plannedControllers(profile: Profile, cluster: SavedCluster, keep
   const isKraft = controllerOf(profile).quorum.brokersUseKraft;
   const voters = isKraft && keepsVoters ? likelyVoters : undefined;
   const canStayActive = isKraft ? voters?.includes(activeId) : cluster.brokers.has(activeId);
-  const canCopy = createCopyCheck(profile);
   return {
     ...otherFields,
     voters,
     activeId: canStayActive ? activeId : voters?.find((id) => cluster.brokers.has(id)),
-    properties: Object.fromEntries([...shared].filter(([name, value]) => canCopy(name, value))),
+    properties: createCopier(profile)(shared),
   };
 }
 
 /** A broker's server.properties: the profile's lines for settings that are never copied, and the copied settings. */
-function brokerProperties(
-  { serverProperties }: Profile,
-  staticConfigs: ReadonlyMap<string, string>,
-  canCopy: (name: string, value: string) => boolean,
-): Properties {
+function brokerProperties({ serverProperties }: Profile, copied: Properties): Properties {
   const localSettings = Object.entries(serverProperties).filter(([name]) => neverCopied.test(name));
-  return Object.fromEntries([...localSettings, ...[...staticConfigs].filter(([name, value]) => canCopy(name, value))]);
+  return { ...Object.fromEntries(localSettings), ...copied };
 }
 
-/** Returns a function that checks whether a property can be copied to a broker of this release. Results are cached. */
-function createCopyCheck(profile: Profile): (name: string, value: string) => boolean {
+/** Returns a function that selects the lines of a server.properties with which a broker of this release can start. */
+function createCopier(profile: Profile): (staticConfigs: ReadonlyMap<string, string>) => Properties {
   const catalog = configCatalog(profile.id);
-  // Each property is checked together with the profile's server.properties, filled in for an example broker.
-  const base = fillPlaceholders(profile.serverProperties, { id: 1, port: 9092 }, /* voters */ '');
+  // The lines are checked together with the profile's server.properties, filled in for an example broker.
+  const base = Object.entries(fillPlaceholders(profile.serverProperties, { id: 1, port: 9092 }, /* voters */ ''));
   const cache = new Map<string, boolean>();
-  return (name, value) => {
-    const line = `${name}=${value}`;
-    let accepted = cache.get(line);
-    if (accepted === undefined) {
-      const properties = new Map(Object.entries({ ...base, [name]: value }));
-      accepted =
-        !neverCopied.test(name) && catalog.broker.has(name) && checkServerProperties(catalog, properties) === undefined;
-      cache.set(line, accepted);
-    }
-    return accepted;
+  const areAccepted = (lines: readonly (readonly [string, string])[]): boolean => {
+    const key = JSON.stringify(lines);
+    if (!cache.has(key)) cache.set(key, checkServerProperties(catalog, new Map([...base, ...lines])) === undefined);
+    return cache.get(key)!;
+  };
+  return (staticConfigs) => {
+    const lines = [...staticConfigs].filter(([name]) => !neverCopied.test(name) && catalog.broker.has(name));
+    // Some values are valid only together, such as a timeout and its raised maximum.
+    return Object.fromEntries(areAccepted(lines) ? lines : lines.filter((line) => areAccepted([line])));
   };
 }
 

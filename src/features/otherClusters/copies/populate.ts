@@ -1,5 +1,5 @@
 import { randomUuid } from '../../../base/jvm/uuid';
-import { plainText, settingIn } from '../../../base/profiles/settingValues';
+import { plainText } from '../../../base/profiles/settingValues';
 import { topicConfigDescriber } from '../../../sim/cluster/configs/describeTopicConfigs';
 import { brokerConfigState, catalogOf, firstLiveBroker } from '../../../sim/cluster/nodeConfigs';
 import { commitOffsets, writeGroup } from '../../../sim/coordinators/groups';
@@ -8,13 +8,17 @@ import { aliveBrokerIds } from '../../../sim/model/liveness';
 import { offsetsTopic } from '../../../sim/model/topicNames';
 import type { Turn } from '../../../sim/model/turn';
 import { addTopic, overwriteConfig } from '../../../sim/operations/copiedState';
-import { isMissingInSomeTopic, isNeverCopied, sharedProperties } from './plan';
+import { mayMatter } from './droppedSettings';
+import { isUnknownFormat } from './likelyProfile';
+import { copiedCordon, cordonSetting, isMissingInSomeTopic, isNeverCopied, sharedProperties } from './plan';
 import type { SavedCluster, SavedOffset, SavedTopic } from './savedCluster';
 
 /** What `kafka-lab init --like` could not copy from the original cluster. The command prints this. */
 export interface Omissions {
   /** Settings that the release does not know. */
   readonly configs: Set<string>;
+  /** Settings whose value may be a topic's own, or that of the one broker that has answered. */
+  readonly ambiguousConfigs: Set<string>;
   /** Groups whose offsets could not be written. */
   readonly groups: Set<string>;
 }
@@ -32,6 +36,8 @@ export function populateCluster(turn: Turn, cluster: SavedCluster, omissions: Om
   );
   const inherited = new Map(notDefault.map(({ name, value }) => [name, value]));
   const areBrokerConfigsKnown = hasWholeServerProperties(cluster);
+  const brokerValues = valuesOfBrokers(turn, cluster);
+  const isFromBroker = (key: string, value: string) => brokerValues.get(key)?.has(plainText(key, value)) === true;
   const savedTopicIds = new Set([...cluster.topics.values()].map(({ topicId }) => topicId));
   const usedTopicIds = new Set<string>();
   for (const [name, topic] of cluster.topics) {
@@ -40,13 +46,17 @@ export function populateCluster(turn: Turn, cluster: SavedCluster, omissions: Om
     usedTopicIds.add(topicId);
     addTopic(turn, topicId, name);
     const overrides = cluster.topicConfigs.get(name);
-    // If the brokers' settings are unknown, inherited settings are set on the topic itself.
+    // If the brokers' settings are unknown, inherited settings are set on the topic itself. So is a value that no
+    // broker has, because its line among the topic's own settings may be missing.
     const shown = ownConfigs(topic, inherited).filter(
-      ([key, value]) => !overrides || !areBrokerConfigsKnown || isLostSetting(cluster, key, value),
+      ([key, value]) => !overrides || !areBrokerConfigsKnown || (mayMatter(key) && !isFromBroker(key, value)),
     );
+    for (const [key, value] of overrides ? [] : (topic.nonDefaultConfigs ?? []))
+      if (isFromBroker(key, value) && brokerValues.get(key)!.size > 1) omissions.ambiguousConfigs.add(key);
     const configs = new Map([...shown, ...(overrides ?? [])]);
     for (const [key, value] of configs)
-      if (catalogOf(turn).topic.has(key)) overwriteConfig(turn, 'topic', name, key, value);
+      if (catalogOf(turn).topic.has(key) && !isUnknownFormat(turn.profile.id, key, value))
+        overwriteConfig(turn, 'topic', name, key, value);
       else omissions.configs.add(key);
     const partitions = [...topic.partitions].sort(([one], [other]) => one - other);
     const replicas = new Map(partitions.map(([number, partition]) => [number, partition.replicas]));
@@ -62,13 +72,16 @@ function newTopicId(turn: Turn, savedIds: ReadonlySet<string | undefined>): stri
   }
 }
 
-/** Whether a topic shows a value that verdicts depend on, although the saved settings of no broker have it. */
-function isLostSetting({ brokers }: SavedCluster, name: string, value: string): boolean {
-  if (name !== 'min.insync.replicas' && name !== 'unclean.leader.election.enable') return false;
-  return ![...brokers.values()].some(
-    ({ dynamicConfigs, staticConfigs }) =>
-      String(settingIn(dynamicConfigs, name) ?? settingIn(staticConfigs ?? {}, name)) === plainText(name, value),
-  );
+/** The values that a topic inherits from any of the brokers whose settings are known, by the setting's name. */
+function valuesOfBrokers(turn: Turn, { brokers }: SavedCluster): ReadonlyMap<string, ReadonlySet<string>> {
+  const values = new Map<string, Set<string>>();
+  for (const [id, { staticConfigs }] of brokers) {
+    if (!staticConfigs) continue;
+    const describe = topicConfigDescriber(catalogOf(turn), brokerConfigState(turn, turn.node(id)));
+    for (const { name, value } of describe(new Map()))
+      values.set(name, (values.get(name) ?? new Set<string>()).add(plainText(name, value ?? '')));
+  }
+  return values;
 }
 
 function hasWholeServerProperties(cluster: SavedCluster): boolean {
@@ -86,7 +99,7 @@ function ownConfigs(
 function setBrokerConfigs(turn: Turn, cluster: SavedCluster, omissions: Omissions): void {
   const set = (resourceName: string, name: string, value: string | null) => {
     const { broker, dynamicOnlyBroker } = catalogOf(turn);
-    if (isNeverCopied(name)) return;
+    if (isNeverCopied(name) && name !== cordonSetting) return;
     if (value !== null && !broker.has(name) && !dynamicOnlyBroker.has(name)) omissions.configs.add(name);
     else overwriteConfig(turn, 'broker', resourceName, name, value);
   };
@@ -96,9 +109,13 @@ function setBrokerConfigs(turn: Turn, cluster: SavedCluster, omissions: Omission
   for (const name of turn.configs('broker', '').keys())
     if (areConfigsKnown ? !cluster.defaultConfigs.has(name) : isMissingInSomeTopic(cluster, name)) set('', name, null);
   for (const [name, value] of cluster.defaultConfigs)
-    if (turn.configs('broker', '').get(name) !== value) set('', name, value);
-  for (const [id, { dynamicConfigs }] of cluster.brokers)
-    for (const [name, value] of dynamicConfigs) set(String(id), name, value);
+    if (name !== cordonSetting && turn.configs('broker', '').get(name) !== value) set('', name, value);
+  for (const [id, { dynamicConfigs }] of cluster.brokers) {
+    for (const [name, value] of dynamicConfigs) {
+      const copied = name === cordonSetting ? copiedCordon(cluster, id, value) : value;
+      if (copied !== undefined) set(String(id), name, copied);
+    }
+  }
 }
 
 /** Writes the offsets of all groups. The copy has no clients, so the groups have no members. */

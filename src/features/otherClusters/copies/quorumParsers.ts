@@ -47,6 +47,7 @@ export function setVoters(
     if (isOlder(voter.lastFetchMs, voterTimeoutMs)) cluster.deadVoters.add(voter.id);
     if (lags(voter)) cluster.quorumLag.add(voter.id);
   }
+  cluster.quorumMembers = new Set([...voters, ...observers].map(({ id }) => id));
   cluster.hasVoterStates = true;
 }
 
@@ -79,7 +80,7 @@ function statusParsers({ cluster, afterAllTexts }: Output): readonly EntryParser
     },
   };
   const unusedName = /^\s*(?:HighWatermark|CurrentObservers):/;
-  let lagRecords = 0;
+  let lagRecords = Number.POSITIVE_INFINITY;
   return [
     voters,
     patternParser(/^\s*ClusterId:/, /^ClusterId:\s*(?:([\w-]{22})|\S{1,21})$/, ([clusterId]) => set({ clusterId })),
@@ -97,6 +98,7 @@ function statusParsers({ cluster, afterAllTexts }: Output): readonly EntryParser
 }
 
 const columnName = /^(?:NodeId|DirectoryId|ReplicaUuid|LogEndOffset|Lag|Last(?:Fetch|CaughtUp)Timestamp|Status)$/;
+const neededColumns = ['Lag', 'LastFetchTimestamp', 'LastCaughtUpTimestamp', 'Status'];
 
 function replicationParsers({ cluster, command, atEnd }: Output): readonly EntryParser[] {
   let table: {
@@ -110,9 +112,7 @@ function replicationParsers({ cluster, command, atEnd }: Output): readonly Entry
     isFirstLine: (line) => /^\s*NodeId\s+[DLR]/.test(line),
     read(lines) {
       const isWhole = (names: readonly string[]) =>
-        names.every((name) => columnName.test(name)) &&
-        names.includes('LastFetchTimestamp') &&
-        names.includes('Status');
+        names.every((name) => columnName.test(name)) && neededColumns.every((name) => names.includes(name));
       const columns = joinWrappedRow(lines, isWhole);
       if (!columns) return undefined;
       return (location) => {
@@ -136,7 +136,7 @@ function replicationParsers({ cluster, command, atEnd }: Output): readonly Entry
       if (!cells || !isNodeId(cells[0]!)) return undefined;
       const cell = (column: string) => cells[table.columns.indexOf(column)];
       const fetched = cell('LastFetchTimestamp')!;
-      const [caughtUp, lag] = [cell('LastCaughtUpTimestamp') ?? fetched, cell('Lag') ?? '0'];
+      const [caughtUp, lag] = [cell('LastCaughtUpTimestamp')!, cell('Lag')!];
       if (![fetched, caughtUp].every((time) => /^-?\d+(?:ago)?$/.test(time)) || !/^-?\d+$/.test(lag)) return undefined;
       const [id, status] = [Number(cells[0]), cells.at(-1)];
       const replica = { id, lag: Number(lag), lastFetchMs: timeOf(fetched), lastCaughtUpMs: timeOf(caughtUp) };

@@ -70,7 +70,7 @@ export function* omissionTexts(
     if (partGaps.length > maxListed) yield ['... {0} more', partGaps.length - maxListed];
   }
   // The cluster has an authorizer. Or it may have one, because a broker's settings could not be read.
-  if (apiVersions && staticConfigs.some((each) => !each || each.get('authorizer.class.name')))
+  if (staticConfigs.some((each) => (each ? each.get('authorizer.class.name') : apiVersions)))
     yield ['Kafka hides topics and groups that the user may not describe. Compare the numbers above with yours'];
   for (const location of unreadLines.slice(0, maxListed)) yield ['Not understood, and left out: {0}', location];
   if (unreadLines.length > maxListed) yield ['... {0} more', unreadLines.length - maxListed];

@@ -28,6 +28,8 @@ export interface SavedTopic {
    */
   readonly nonDefaultConfigs?: ReadonlyMap<string, string> | undefined;
   readonly isMarkedForDeletion: boolean;
+  /** The tool has read it from ZooKeeper, and has asked no broker. */
+  readonly isFromZooKeeper?: boolean;
   /** By partition number. */
   readonly partitions: Map<number, SavedPartition>;
 }
@@ -37,6 +39,8 @@ export interface SavedBroker {
   readonly dynamicConfigs: Map<string, string>;
   /** Lines of its server.properties; undefined if the output was made without --all, or the broker did not answer. */
   staticConfigs?: Map<string, string>;
+  /** The names of all settings in that answer, also of those with Kafka's default. */
+  printedNames?: ReadonlySet<string>;
 }
 
 /** A group's committed offset, and the end of the partition's log. Each is undefined if the tool printed "-". */
@@ -53,12 +57,14 @@ export interface SavedDir {
   readonly hasFailed: boolean;
   /** Bytes by partition, such as "orders-0". */
   readonly sizes: ReadonlyMap<string, number>;
+  /** Only a running cluster reports it, since Kafka 3.3. */
+  readonly freeBytes?: number | undefined;
 }
 
 /** The parts of a running cluster that are read separately. Messages print these texts after "Not copied:". */
 export type ClusterPart =
   | `${'whole' | 'settings of' | 'offsets of'} topics`
-  | `${'settings' | 'log sizes' | 'settings, logs and groups'} of brokers`
+  | `${'metadata' | 'settings' | 'log sizes' | 'settings, logs and groups'} of brokers`
   | 'offsets of groups'
   | 'running reassignments'
   | 'fenced brokers'
@@ -89,6 +95,8 @@ export interface SavedCluster {
   readonly defaultConfigs: Map<string, string>;
   /** Names of all settings that `kafka-configs` printed. They help to identify the release. */
   readonly settingNames: Set<string>;
+  /** Those of them without a value: passwords, and settings that the broker does not know. */
+  readonly hiddenNames: Set<string>;
   /** By group, in the order of the text. */
   readonly groups: Map<string, SavedOffset[]>;
   /** By topic and partition, such as "orders-0". */
@@ -99,6 +107,8 @@ export interface SavedCluster {
   readonly offsets: Readonly<Record<'earliest' | 'latest', Map<string, number>>>;
   /** By broker id. */
   readonly logDirs: Map<number, readonly SavedDir[]>;
+  /** Whether `logDirs` was filtered, or lacks the state of a directory. */
+  hasPartialLogDirs: boolean;
   /** Filled if a request for the whole list succeeded, or if the text shows a command without a filter. */
   readonly completeLists: Set<CompleteList>;
   /** What hid topics or partitions from the text, such as "--under-replicated-partitions", "--topic" or "grep". */
@@ -123,8 +133,10 @@ export interface SavedCluster {
   readonly quorumLag: Set<number>;
   /** Whether `kafka-metadata-quorum describe --status` shows that no voter lags. */
   areVotersCaughtUp: boolean;
-  /** Whether a broker has a replication throttle, but hides its rate like a password. */
-  hasHiddenThrottle: boolean;
+  /** The ids of all voters and observers that the quorum's leader has listed. */
+  quorumMembers: ReadonlySet<number>;
+  /** With ZooKeeper: the brokers whose metadata differs from the controller's. */
+  staleBrokers: readonly number[];
   /** Whether the source shows which voters fetch. If not, an empty `deadVoters` means nothing. */
   hasVoterStates: boolean;
   /** The parts that could not be read, by part and reason. */
@@ -139,11 +151,13 @@ export function emptySavedCluster(): SavedCluster {
     brokers: new Map(),
     defaultConfigs: new Map(),
     settingNames: new Set(),
+    hiddenNames: new Set(),
     groups: new Map(),
     reassignments: new Map(),
     printedElr: 'absent',
     offsets: { earliest: new Map(), latest: new Map() },
     logDirs: new Map(),
+    hasPartialLogDirs: false,
     completeLists: new Set(),
     topicFilters: new Set(),
     mentionedTopics: new Set(),
@@ -154,10 +168,16 @@ export function emptySavedCluster(): SavedCluster {
     deadVoters: new Set(),
     quorumLag: new Set(),
     areVotersCaughtUp: false,
-    hasHiddenThrottle: false,
+    quorumMembers: new Set(),
+    staleBrokers: [],
     hasVoterStates: false,
     gaps: new Map(),
   };
+}
+
+/** Whether all topics come from `kafka-topics --zookeeper`, which works also if every broker is dead. */
+export function isListedByZooKeeper({ topics }: SavedCluster): boolean {
+  return topics.size > 0 && [...topics.values()].every(({ isFromZooKeeper }) => isFromZooKeeper);
 }
 
 /** Notes that a part could not be read from the running cluster. */

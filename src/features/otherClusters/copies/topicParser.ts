@@ -107,6 +107,7 @@ function readTopic({ cluster, command }: Output, fields: Fields, line: string): 
       partitionCount: Number(count),
       nonDefaultConfigs: hasConfigs && !usesZooKeeper ? configs : undefined,
       isMarkedForDeletion: isMarked === 'true',
+      isFromZooKeeper: usesZooKeeper,
       partitions: new Map(),
     });
   };

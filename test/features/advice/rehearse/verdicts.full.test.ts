@@ -270,7 +270,7 @@ describe('a copy of kafka-topics --describe alone', () => {
         racks: 'missing',
       });
     }
-    expect(unknownFacts('lose 4 5')).toEqual(['topics', 'brokers', 'minIsr', 'quorum', 'controllerRoles']);
+    expect(unknownFacts('lose 4 5')).toEqual(['topics', 'brokers', 'settings', 'minIsr', 'quorum', 'controllerRoles']);
     expect(lab('rehearse lose 4 5 --require-safe')).toMatchObject({
       stdout: expect.stringContaining('  kafka-configs --describe --all --entity-type brokers\n'),
       exitCode: 1,
@@ -337,7 +337,7 @@ describe('a copy of kafka-topics --describe alone', () => {
     expect(lab('rehearse reassign plan.json').stderr).toMatch(/without replicas.*kafka-lab broker add/);
     savePlan({ replicas: [5, 6, 4], log_dirs: ['any', '/data/typo', 'any'] });
     expect(lab('rehearse reassign plan.json')).toMatchObject({
-      stdout: expect.stringContaining('Verdict: unknown\n- The move starts. Only the log directory is wrong'),
+      stdout: expect.stringContaining('not checked)\n- The move starts. Only the log directory is wrong'),
       exitCode: 1,
     });
   });

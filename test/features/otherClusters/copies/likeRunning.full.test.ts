@@ -10,7 +10,9 @@ import { profiles } from '../../../../src/base/profiles/profiles';
 import { apiKeys } from '../../../../src/base/protocol/apiKeys';
 import { english } from '../../../../src/base/text/phrase';
 import { BrokerConnection } from '../../../../src/features/common/wire/brokerConnection';
+import { knowledgeAbout } from '../../../../src/features/otherClusters/copies/knowledge';
 import { likelyProfile } from '../../../../src/features/otherClusters/copies/likelyProfile';
+import { parseSavedOutput } from '../../../../src/features/otherClusters/copies/readSaved';
 import { reportOf } from '../../../../src/features/otherClusters/copies/report';
 import { readBroker } from '../../../../src/features/otherClusters/copies/running/readBroker';
 import type { ReadOnlyConnection } from '../../../../src/features/otherClusters/copies/running/readingConnection';
@@ -168,6 +170,25 @@ test('missing permissions are named, and the rest is read', async () => {
   ]);
 });
 
+test("a directory's capacity is its free space and its replicas, without logs that are no replicas", async () => {
+  const text = `Topic: a PartitionCount: 2
+Topic: a Partition: 0 Leader: 1 Replicas: 1 Isr: 1
+Topic: a Partition: 1 Leader: 2 Replicas: 2 Isr: 2`;
+  const cluster = parseSavedOutput([{ name: 'topics', text }]);
+  const partitions = [0, 1].map((partitionIndex) => ({ partitionIndex, partitionSize: 30 }));
+  for (const [id, usableBytes] of [
+    [1, 500],
+    [2, -1],
+  ]) {
+    const results = [{ errorCode: 'NONE', logDir: '/data', usableBytes, topics: [{ name: 'a', partitions }] }];
+    const sendRequest = async (name: string) =>
+      name === 'DescribeLogDirs' ? { results } : { results: [], groups: [] };
+    await readBroker({ sendRequest } as ReadOnlyConnection, cluster, id, []);
+  }
+  const nodes = { profile: profiles['4.3-kraft'], brokerIds: [1, 2], deadIds: [], voters: undefined, choice: {} };
+  expect(knowledgeAbout(cluster, nodes).dirCapacities).toEqual({ 1: { '/data': 530 } });
+});
+
 test('a request that the broker does not offer is not sent, and the rest is read', async () => {
   runOn('home', 'kafka-lab init --seed 7 --brokers 1');
   const { port, stop } = await serve();
@@ -259,6 +280,36 @@ describe('client.properties', () => {
     const cluster = await readRunningCluster([proxy], undefined);
     expect([cluster.topicConfigs.size, cluster.gaps.size, cluster.hasVoterStates]).toEqual([1, 0, true]);
     expect([...cluster.completeLists].sort()).toEqual(['groups', 'reassignments', 'topics']);
+  });
+
+  test('logs in only once if the session lasts for 90 days', async () => {
+    const [handshakeKey, authenticateKey] = [17, 36];
+    const lifetime = (90 * 86_400_000).toString(16).padStart(16, '0');
+    const bodies = {
+      [handshakeKey]: '0000 00000001 0005 504c41494e',
+      [authenticateKey]: `00 0000 00 01 ${lifetime} 00`,
+    };
+    let handshakes = 0;
+    const broker = await addressOf(
+      createServer((client) =>
+        client
+          .on('error', () => undefined)
+          .on('data', (request: Buffer) => {
+            const apiKey = request.readInt16BE(4);
+            if (apiKey === handshakeKey) handshakes++;
+            if (!bodies[apiKey]) return;
+            const body = Buffer.from(bodies[apiKey].replaceAll(' ', ''), 'hex');
+            client.write(Buffer.concat([Buffer.from([0, 0, 0, 4 + body.length]), request.subarray(8, 12), body]));
+          }),
+      ),
+    );
+    const jaas =
+      'sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="a" password="b";';
+    const file = save('c', 'security.protocol=SASL_PLAINTEXT', 'sasl.mechanism=PLAIN', jaas, 'request.timeout.ms=500');
+    const { stderr } = await sandbox.start(`kafka-lab init --like localhost:${broker.port} --command-config ${file}`)
+      .answer;
+    expect(stderr).toMatch(/^\S+ cannot be copied: no answer to ApiVersions/);
+    expect(handshakes).toBe(1);
   });
 
   test('limits the wait for a silent broker', async () => {

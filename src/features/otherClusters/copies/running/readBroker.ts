@@ -3,7 +3,7 @@ import type { Response } from '../../../../base/protocol/messages';
 import { groupByTopic } from '../../../../base/protocol/perTopic';
 import type { TopicPartition } from '../../../../base/protocol/topicPartition';
 import { ConnectionError } from '../../../common/wire/brokerConnection';
-import { addSetting, noteHiddenSetting } from '../configParsers';
+import { addSetting } from '../configParsers';
 import { type ClusterPart, recordGap, type SavedCluster, type SavedDir } from '../savedCluster';
 import { isOkElseRecordGap } from './gaps';
 import type { ReadOnlyConnection } from './readingConnection';
@@ -42,9 +42,11 @@ async function readConfigs(connection: ReadOnlyConnection, cluster: SavedCluster
   });
   for (const { errorCode, configs } of results) {
     if (!isOkElseRecordGap(cluster, errorCode, 'settings of brokers', entity.name)) continue;
-    cluster.brokers.get(id)!.staticConfigs = new Map(); // Undefined would mean that they are unknown.
+    const broker = cluster.brokers.get(id)!;
+    broker.staticConfigs = new Map(); // Undefined would mean that they are unknown.
+    broker.printedNames = new Set(configs.map(({ name }) => name));
     for (const { name: configName, isSensitive, synonyms = [] } of configs) {
-      if (isSensitive) noteHiddenSetting(cluster, configName);
+      if (isSensitive) cluster.hiddenNames.add(configName);
       for (const { source, name, value } of synonyms)
         if (!isSensitive && value !== null) addSetting(cluster, entity, source, name, value);
     }
@@ -56,7 +58,7 @@ async function readLogDirs(connection: ReadOnlyConnection, cluster: SavedCluster
   // Before version 3 the response has no error code. A broker that denies the request returns an empty list.
   const error = errorCode === 'NONE' && results.length === 0 ? 'CLUSTER_AUTHORIZATION_FAILED' : errorCode;
   if (!isOkElseRecordGap(cluster, error, 'log sizes of brokers', String(id))) return;
-  const dirs = results.map(({ errorCode, logDir, topics }): SavedDir => {
+  const dirs = results.map(({ errorCode, logDir, topics, usableBytes = -1 }): SavedDir => {
     const sizes = new Map<string, number>();
     for (const { name, partitions } of topics) {
       // `isFutureKey` marks the unfinished copy of a log that is being moved to this directory.
@@ -74,7 +76,12 @@ async function readLogDirs(connection: ReadOnlyConnection, cluster: SavedCluster
           name,
         );
     }
-    return { path: logDir, hasFailed: errorCode !== 'NONE', sizes };
+    return {
+      path: logDir,
+      hasFailed: errorCode !== 'NONE',
+      sizes,
+      freeBytes: usableBytes < 0 ? undefined : usableBytes,
+    };
   });
   cluster.logDirs.set(id, dirs);
 }

@@ -14,13 +14,21 @@ import type { ReadOnlyConnection } from './readingConnection';
 const topicsPerRequest = 500;
 const listReassignmentsTimeoutMs = 15_000;
 
-/** Reads the brokers and all topics with their partitions. */
-export async function readMetadata(
-  connection: ReadOnlyConnection,
-  cluster: SavedCluster,
-): Promise<Response<'Metadata'>> {
+/** The brokers and all topics with their partitions, as one broker reports them. */
+export interface MetadataAnswer extends Pick<ReadOnlyConnection, 'address' | 'versions'> {
+  readonly metadata: Response<'Metadata'>;
+  readonly usesZooKeeper: boolean;
+}
+
+export async function askForMetadata(connection: ReadOnlyConnection): Promise<MetadataAnswer> {
   // `topics: null` asks for all topics.
   const metadata = await connection.sendRequest('Metadata', { topics: null, allowAutoTopicCreation: false });
+  const { address, versions } = connection;
+  // Only KRaft brokers support DescribeQuorum.
+  return { address, versions, metadata, usesZooKeeper: connection.maxVersionOf('DescribeQuorum') === undefined };
+}
+
+export function addMetadata(cluster: SavedCluster, { metadata, versions, usesZooKeeper }: MetadataAnswer): void {
   for (const { nodeId, rack } of metadata.brokers) {
     cluster.brokers.set(nodeId, { dynamicConfigs: new Map() });
     cluster.racks.set(nodeId, rack ?? null);
@@ -39,16 +47,15 @@ export async function readMetadata(
       recordGap(cluster, 'offsets of groups', ['a partition of {0} has no leader', offsetsTopic]);
   }
   cluster.completeLists.add('topics');
-  const { apiKeys, finalizedFeatures = [] } = connection.versions;
+  const { apiKeys, finalizedFeatures = [] } = versions;
   cluster.apiVersions = new Map(apiKeys.map(({ apiKey, maxVersion }) => [apiKey, maxVersion]));
   const features = Object.fromEntries(finalizedFeatures.map(({ name, maxVersionLevel }) => [name, maxVersionLevel]));
   cluster.controllerPlan = {
     clusterId: metadata.clusterId ?? undefined,
     features: finalizedFeatures.length > 0 ? features : undefined,
-    // Only KRaft brokers support DescribeQuorum. With KRaft, Metadata reports a random broker as the controller.
-    activeId: connection.maxVersionOf('DescribeQuorum') === undefined ? metadata.controllerId : undefined,
+    // With KRaft, Metadata reports a random broker as the controller.
+    activeId: usesZooKeeper ? metadata.controllerId : undefined,
   };
-  return metadata;
 }
 
 /** Reads the fenced brokers, which Metadata leaves out. DescribeCluster lists them from version 2 on. */

@@ -5,22 +5,24 @@ import type { Message } from '../../../../base/text/phrase';
 import { CliRefusal } from '../../../common/command/context';
 import { BrokerConnection, ConnectionError } from '../../../common/wire/brokerConnection';
 import { type ClusterPart, emptySavedCluster, recordGap, type SavedCluster } from '../savedCluster';
+import { controllerMetadata } from './controllerMetadata';
 import { readBroker } from './readBroker';
 import {
+  addMetadata,
+  askForMetadata,
   readElr,
   readFencedBrokers,
-  readMetadata,
   readQuorum,
   readReassignments,
   readTopicConfigs,
 } from './readCluster';
-import type { ReadOnlyConnection } from './readingConnection';
+import type { ReadFrom, ReadOnlyConnection } from './readingConnection';
 import { connectionOptions } from './security';
 
 /** The number of brokers that are asked at the same time. Each one gets one request at a time. */
 const parallelReads = 16;
 
-type Read<T> = (connection: ReadOnlyConnection, cluster: SavedCluster) => Promise<T>;
+type Read = (connection: ReadOnlyConnection, cluster: SavedCluster) => Promise<void>;
 
 /**
  * Reads a running cluster, so that `kafka-lab init --like` can copy it. The result's `gaps` list the parts that could
@@ -34,34 +36,36 @@ export async function readRunningCluster(
 ): Promise<SavedCluster> {
   const options = configFile === undefined ? {} : await connectionOptions(configFile);
   const cluster = emptySavedCluster();
-  const readFrom = <T>(address: Address, read: Read<T>): Promise<T | ConnectionError> =>
+  const readFrom: ReadFrom = (address, read) =>
     new BrokerConnection(address, options)
-      .whileConnected((connection) => read(connection, cluster))
+      .whileConnected(read)
       .catch((error) => (error instanceof ConnectionError ? error : Promise.reject(error)));
   // If the connection fails, the copy continues without this part. The gap is reported to the user later.
-  const readPart = async (part: ClusterPart, address: Address, read: Read<void>, brokerId?: string) => {
-    const failure = await readFrom(address, read);
+  const readPart = async (part: ClusterPart, address: Address, read: Read, brokerId?: string) => {
+    const failure = await readFrom(address, (connection) => read(connection, cluster));
     if (failure) recordGap(cluster, part, failure.phrase, brokerId);
   };
   const failures: Message[] = [];
-  for (const address of bootstrap) {
-    const metadata = await readFrom(address, readMetadata);
-    if (metadata instanceof ConnectionError || metadata.brokers.length === 0) {
-      const reason: Message = metadata instanceof ConnectionError ? metadata.phrase : ['it lists no running broker'];
-      failures.push(['{0}:{1} cannot be copied: {2}', address.host, address.port, reason]);
+  for (const given of bootstrap) {
+    const first = await readFrom(given, askForMetadata);
+    if (first instanceof ConnectionError || first.metadata.brokers.length === 0) {
+      const reason: Message = first instanceof ConnectionError ? first.phrase : ['it lists no running broker'];
+      failures.push(['{0}:{1} cannot be copied: {2}', given.host, given.port, reason]);
       continue;
     }
+    // With ZooKeeper, only the controller is sure to have current metadata, and only it lists reassignments.
+    const answer = first.usesZooKeeper ? await controllerMetadata(cluster, first, readFrom) : first;
+    const { address, metadata } = answer;
+    addMetadata(cluster, answer);
     await readPart('fenced brokers', address, readFencedBrokers);
     await readPart('the ELR of partitions', address, readElr);
-    // With ZooKeeper, only the controller (`activeId`) lists reassignments. With KRaft, any broker lists them.
-    const controller = metadata.brokers.find(({ nodeId }) => nodeId === cluster.controllerPlan.activeId) ?? address;
-    await readPart('running reassignments', controller, readReassignments);
+    await readPart('running reassignments', address, readReassignments);
     await readPart('the controller quorum', address, readQuorum);
     const byLeader = partitionsByLeader(cluster);
     const brokerQueue = metadata.brokers.values();
     const readBrokers = async () => {
       for (const { nodeId, ...brokerAddress } of brokerQueue) {
-        const read: Read<void> = (connection) => readBroker(connection, cluster, nodeId, byLeader.get(nodeId) ?? []);
+        const read: Read = (connection) => readBroker(connection, cluster, nodeId, byLeader.get(nodeId) ?? []);
         await readPart('settings, logs and groups of brokers', brokerAddress, read, String(nodeId));
       }
     };
