@@ -1,5 +1,4 @@
 import { readdirSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
 import { build, transform } from 'esbuild';
 import { justBashFile, justBashImport } from './justBash.mjs';
@@ -141,10 +140,7 @@ const libraryOptions = {
   'cli-table3': {
     // Our tables do not use its colours.
     plugins: [withoutModule(/^@colors\/colors/)],
-    alias: {
-      'string-width': join(import.meta.dirname, 'asciiWidth.cjs'),
-      'full-string-width': createRequire(import.meta.resolve('cli-table3')).resolve('string-width'),
-    },
+    alias: { 'string-width': join(import.meta.dirname, 'cellWidth.cjs') },
   },
 };
 

@@ -60,6 +60,7 @@ export async function bundle(options) {
     legalComments: 'none',
     // cli-table3 works without its optional colours.
     external: ['@colors/colors'],
+    alias: { 'string-width': join(projectFolder, 'scripts/build/cellWidth.cjs') },
     // SQLite's loader builds addresses from it, which the site never opens.
     define: { 'import.meta.url': '"file:///"' },
     ...options,
@@ -70,4 +71,14 @@ export async function bundle(options) {
   /** @param {string} ending */
   const textOf = (ending) => outputFiles.find(({ path }) => path.endsWith(ending))?.text ?? '';
   return { script: textOf('.js'), styles: textOf('.css'), metafile };
+}
+
+/**
+ * The code of a module that loads another one at the first use of an export.
+ * @param {string} loading the code that gives that module's exports @param {readonly string[]} names of these
+ */
+export function lazyExports(loading, names) {
+  return `Object.defineProperty(exports, '__esModule', { value: true });
+    for (const name of ${JSON.stringify(names)})
+      Object.defineProperty(exports, name, { enumerable: true, get: () => ${loading}[name] });`;
 }

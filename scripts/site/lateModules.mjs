@@ -1,6 +1,6 @@
 import { transform } from 'esbuild';
 import { patchedJustBash } from '../build/patches.mjs';
-import { bundle, projectFolder } from './bundles.mjs';
+import { bundle, lazyExports, projectFolder } from './bundles.mjs';
 
 export const zstdFolder = 'node_modules/@bokuweb/zstd-wasm/dist/web';
 
@@ -41,14 +41,6 @@ async function buildModule(name, files) {
   return { name, code, exportedNames, sources: Object.keys(metafile.inputs) };
 }
 
-/** The code that stands for a late module in the worker. @param {string} name @param {readonly string[]} names */
-function lateExports(name, names) {
-  return `const { loadLibrary } = require('./src/host/browser/parts');
-    Object.defineProperty(exports, '__esModule', { value: true });
-    for (const name of ${JSON.stringify(names)})
-      Object.defineProperty(exports, name, { enumerable: true, get: () => loadLibrary('${name}')[name] });`;
-}
-
 /** Builds the late modules, and a plugin that makes the worker load each of them when it first uses an export. */
 export async function buildLateModules() {
   const modules = await Promise.all(Object.entries(lateModules).map(([name, { files }]) => buildModule(name, files)));
@@ -61,7 +53,7 @@ export async function buildLateModules() {
         if (!filter) continue;
         onResolve({ filter }, () => ({ path: name, namespace: name }));
         onLoad({ filter: /./, namespace: name }, () => ({
-          contents: lateExports(name, exportedNames),
+          contents: lazyExports(`require('./src/host/browser/parts').loadLibrary('${name}')`, exportedNames),
           resolveDir: projectFolder,
         }));
       }

@@ -1,5 +1,5 @@
 import { relative, sep } from 'node:path';
-import { bundle, projectFolder } from './bundles.mjs';
+import { bundle, lazyExports, projectFolder } from './bundles.mjs';
 
 // The worker is split into two scripts. The part "rare" is loaded at the first `import()` of one of its modules. Each
 // script has a table of the modules that the other one imports.
@@ -12,6 +12,9 @@ const rareModules = [
   /^src\/site\/(?:accident\/accidentFilm|lesson\/practiceLesson)\.ts$/,
   /^src\/kafka\/tools\/(?!(?:topics|console-producer|console-consumer)\/)[^/]+\/run\.ts$/,
 ];
+
+/** These are rare even with a static import. The first script loads them when it uses one of their exports. */
+const lazyModules = /^src\/features\/otherClusters\/copies\//;
 
 /** Both scripts have their own copy of these. A table would keep all their exports, also the unused ones. */
 const copiedModules = /^node_modules\/valibot\/|^[\w-]+:/;
@@ -41,10 +44,10 @@ const tableOf = (paths) => `[${paths.map((path) => `() => require('./${path}')`)
 /**
  * Replaces the imports of the other script's modules.
  * @param {Graph} graph @param {readonly string[]} paths
- * @param {(index: number) => string} exportsOf the code that gives the exports of a module in the table
+ * @param {(index: number) => string | Promise<string>} codeOf the code that stands for a module in the table
  * @returns {import('esbuild').Plugin}
  */
-function fromOtherScript(graph, paths, exportsOf) {
+function fromOtherScript(graph, paths, codeOf) {
   return {
     name: 'other-script',
     setup({ onResolve, onLoad }) {
@@ -54,12 +57,18 @@ function fromOtherScript(graph, paths, exportsOf) {
         const target = graph[name]?.imports.find(({ original }) => original === path)?.path ?? '';
         return paths.includes(target) ? { path: target, namespace: 'other-script' } : undefined;
       });
-      onLoad({ filter: /./, namespace: 'other-script' }, ({ path }) => ({
-        contents: `module.exports = ${exportsOf(paths.indexOf(path))};`,
+      onLoad({ filter: /./, namespace: 'other-script' }, async ({ path }) => ({
+        contents: await codeOf(paths.indexOf(path)),
         resolveDir: projectFolder,
       }));
     },
   };
+}
+
+/** @param {string} path of a module */
+async function exportedNames(path) {
+  const { metafile } = await bundle({ entryPoints: [path], format: 'esm', external: ['*'] });
+  return Object.values(metafile.outputs).flatMap(({ exports }) => exports);
 }
 
 /**
@@ -71,7 +80,8 @@ export async function buildWorker(entry, latePlugin) {
   const early = reachedFrom(
     graph,
     [entry],
-    (path, kind) => kind === 'dynamic-import' && rareModules.some((rare) => rare.test(path)),
+    (path, kind) =>
+      lazyModules.test(path) || (kind === 'dynamic-import' && rareModules.some((rare) => rare.test(path))),
   );
   const rare = reachedFrom(graph, early.outside, (path) => early.inside.has(path) && !copiedModules.test(path));
   /** @type {(contents: string, plugin: import('esbuild').Plugin) => ReturnType<typeof bundle>} */
@@ -80,15 +90,17 @@ export async function buildWorker(entry, latePlugin) {
   const [first, later] = await Promise.all([
     build(
       `globalThis.kafkaLabModules = ${tableOf(rare.outside)}; require('./${entry}');`,
-      fromOtherScript(
-        graph,
-        early.outside,
-        (index) => `require('./src/host/browser/parts').loadLibrary('rare')[${index}]()`,
-      ),
+      fromOtherScript(graph, early.outside, async (index) => {
+        const path = early.outside[index] ?? '';
+        const loading = `require('./src/host/browser/parts').loadLibrary('rare')[${index}]()`;
+        return lazyModules.test(path)
+          ? lazyExports(loading, await exportedNames(path))
+          : `module.exports = ${loading};`;
+      }),
     ),
     build(
       `globalThis.kafkaLabLibrary = ${tableOf(early.outside)};`,
-      fromOtherScript(graph, rare.outside, (index) => `kafkaLabModules[${index}]()`),
+      fromOtherScript(graph, rare.outside, (index) => `module.exports = kafkaLabModules[${index}]();`),
     ),
   ]);
   return { first: first.script, rare: later.script, sources: Object.keys(graph) };

@@ -1,4 +1,4 @@
-import { equalBytes, uninitializedBytes } from './bytes';
+import { equalBytes } from './bytes';
 
 // The random capital letters of kafka-producer-perf-test. A cluster's file stores only the generator's state for them,
 // so the generator is a part of the file's format and must never change.
@@ -41,8 +41,14 @@ let unstoredBytes = 0;
 const maxUnstoredBytes = 48 << 20;
 const bytesPerEntry = 200;
 
+/** Small values share a block, because an allocation for each would take longer than filling it. */
+const blockBytes = 8192;
+let spareBytes = new Uint8Array();
+
 export function makeValue(bytes: number, firstState: number): LoadValue {
-  const letters = uninitializedBytes(bytes);
+  if (spareBytes.length < bytes) spareBytes = new Uint8Array(Math.max(bytes, blockBytes));
+  const letters = spareBytes.subarray(0, bytes);
+  spareBytes = spareBytes.subarray(bytes);
   const value = { letters, firstState, lastState: fillWithLetters(letters, firstState) };
   if (unstoredBytes > maxUnstoredBytes) forgetValues();
   queue.push(value);

@@ -1,4 +1,4 @@
-import { dataView, uninitializedBytes, utf8Length, utf8TextAt, writeUtf8 } from '../bytes';
+import { dataView, toText, utf8Length, writeUtf8 } from '../bytes';
 
 /** How many different values fit into 32 bits. */
 const int32Range = 2 ** 32;
@@ -7,7 +7,7 @@ const int64Limit = 2 ** 63;
 
 /** Writes the fields of Kafka's generated message classes into a buffer that grows. */
 export class BinaryWriter {
-  private buffer: Uint8Array = uninitializedBytes(256);
+  private buffer: Uint8Array = new Uint8Array(256);
   private position = 0;
 
   get length(): number {
@@ -103,7 +103,7 @@ export class BinaryWriter {
   private reserve(count: number): void {
     if (this.position + count <= this.buffer.length) return;
     // Leave free space after a large field, so that the next write does not have to copy the buffer again.
-    const larger = uninitializedBytes(this.buffer.length * 2 + count);
+    const larger = new Uint8Array(this.buffer.length * 2 + count);
     larger.set(this.toBuffer());
     this.buffer = larger;
   }
@@ -178,7 +178,7 @@ export class BinaryReader {
   /** Reads a string of `length` bytes. */
   rawText(length: number): string {
     const start = this.advance(length);
-    return utf8TextAt(this.buffer, start, start + length);
+    return toText(this.buffer.subarray(start, start + length));
   }
 
   bytes(): Uint8Array {

@@ -1,4 +1,4 @@
-import { concatBytes, dataView, uninitializedBytes } from '../bytes';
+import { concatBytes, dataView } from '../bytes';
 import { crc32c } from './crc32c';
 import { asTimestamp, datedMs, type Timestamp } from './timestamp';
 
@@ -82,7 +82,7 @@ export function encodeBatch(batch: Omit<RecordBatch, 'checksum'>, checksum = bat
 }
 
 export function encodeBatchHeader(batch: Omit<RecordBatch, 'checksum'>, checksum: number): Uint8Array {
-  const bytes = uninitializedBytes(batchOverheadBytes);
+  const bytes = new Uint8Array(batchOverheadBytes);
   const fields = dataView(bytes);
   fields.setBigInt64(0, toBigIntOrZero(batch.baseOffset));
   fields.setInt32(fieldAt.length, batchSize(batch) - fieldAt.leaderEpoch);
@@ -148,7 +148,7 @@ export function isIntact(batch: RecordBatch): boolean {
 }
 
 function checksummedHeader(batch: ChecksumFields): Uint8Array {
-  const bytes = uninitializedBytes(batchOverheadBytes - fieldAt.attributes);
+  const bytes = new Uint8Array(batchOverheadBytes - fieldAt.attributes);
   const fields = dataView(bytes);
   const attributes =
     batch.compression |

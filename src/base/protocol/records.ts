@@ -1,4 +1,4 @@
-import { toBytes, toText, uninitializedBytes } from '../bytes';
+import { toBytes, toText } from '../bytes';
 import { decompress } from './compression';
 import { batchOverheadBytes, CorruptBatchError, type RecordBatch } from './recordBatch';
 import { bodySize, type Header, noHeaders, serializedSize, varintSize } from './recordFields';
@@ -33,7 +33,7 @@ export class BatchBuilder {
     private readonly fixedBaseMs?: number,
     private readonly compressionRatio = 1,
   ) {
-    this.buffer = uninitializedBytes(Math.max(64, Math.min(batchSize, 1 << 14)));
+    this.buffer = new Uint8Array(Math.max(64, Math.min(batchSize, 1 << 14)));
   }
 
   /** Adds a record. Returns false if the batch is full. By default offsets are consecutive. */
@@ -78,7 +78,7 @@ export class BatchBuilder {
 
   private reserve(size: number): void {
     if (this.length + size <= this.buffer.length) return;
-    const larger = uninitializedBytes(Math.max(this.buffer.length * 2, this.length + size));
+    const larger = new Uint8Array(Math.max(this.buffer.length * 2, this.length + size));
     larger.set(this.records());
     this.buffer = larger;
   }

@@ -1,21 +1,20 @@
-/** Characters that take two columns of a terminal: Hangul, Chinese and Japanese, full-width forms, emoji. */
-const wideCharacters = new RegExp(
-  [
-    '[\\u1100-\\u115f\\u2e80-\\ua4cf\\uac00-\\ud7a3\\uf900-\\ufaff\\ufe30-\\ufe6f\\uff00-\\uff60\\uffe0-\\uffe6]',
-    '[\\u{1f300}-\\u{1faff}\\u{20000}-\\u{3fffd}]',
-  ].join('|'),
-  'gu',
-);
+import truncatedWidth from 'fast-string-truncated-width';
+import stringWidth from 'fast-string-width';
+import { wrapAnsi } from 'fast-wrap-ansi';
+
+// Most texts are ASCII and fit their line. A command with only such texts loads none of the libraries.
+
 const printableAscii = /^[ -~]*$/;
 /** When `wrapLine` splits a line, all parts but the first get this extra indentation. */
 const continuationIndent = '    ';
+/** A line feed in a user's data begins no row. It is printed as visible text. */
+const lineFeedMark = '\ufdd2';
 const colourCode = /\u001b\[[0-9;]*m/g;
 
 /** The number of columns that a text takes on a terminal. Colour codes take none. */
 export function displayWidth(text: string): number {
-  if (printableAscii.test(text)) return text.length;
   const plain = text.includes('\u001b') ? text.replace(colourCode, '') : text;
-  return [...plain].length + (plain.match(wideCharacters)?.length ?? 0);
+  return printableAscii.test(plain) ? plain.length : stringWidth(plain);
 }
 
 /** Adds spaces until a text takes `columns` columns. Unlike String.padEnd, it counts a wide character twice. */
@@ -23,9 +22,9 @@ export function padEnd(text: string, columns: number): string {
   return text + ' '.repeat(Math.max(0, columns - displayWidth(text)));
 }
 
-/** Shortens a text that is longer than `maxLength` characters, and ends it with "...". */
-export function shortened(text: string, maxLength: number): string {
-  return text.length > maxLength ? `${text.slice(0, maxLength - '...'.length)}...` : text;
+/** Shortens a text that is wider than `columns`, and ends it with "...". */
+export function shortened(text: string, columns: number): string {
+  return cutLine(text, columns, '...');
 }
 
 /**
@@ -33,16 +32,9 @@ export function shortened(text: string, maxLength: number): string {
  * @param columns the longest allowed line
  */
 export function wrapWords(text: string, columns: number): readonly string[] {
-  const lines: string[] = [];
-  let line = '';
-  for (const word of text.split(' ')) {
-    const longer = line === '' ? word : `${line} ${word}`;
-    if (line !== '' && displayWidth(longer) > columns) {
-      lines.push(line);
-      line = word;
-    } else line = longer;
-  }
-  return [...lines, line];
+  if (columns === Number.POSITIVE_INFINITY || displayWidth(text) <= columns) return [text];
+  const rows = wrapAnsi(text.replaceAll('\n', lineFeedMark), columns).split('\n');
+  return rows.map((row) => row.replaceAll(lineFeedMark, '\n'));
 }
 
 /** Where a command must not be wrapped: inside quotes, and at a space unless an option follows it. */
@@ -74,19 +66,9 @@ export function wrapLine(line: string, columns: number): readonly string[] {
   );
 }
 
-/** Cuts a line that is wider than `columns`, and adds "…". It keeps all colour codes, so that every colour ends. */
-export function cutLine(line: string, columns: number): string {
+/** Cuts a line that is wider than `columns`, and adds a mark. It keeps all colour codes, so that every colour ends. */
+export function cutLine(line: string, columns: number, mark = '…'): string {
   if (displayWidth(line) <= columns) return line;
-  let remaining = columns;
-  return line.replace(/\u001b\[[0-9;]*m|./gsu, (part) => {
-    if (part.length > 1 && part.startsWith('\u001b')) return part;
-    if (remaining <= 0) return '';
-    const width = displayWidth(part);
-    if (width < remaining) {
-      remaining -= width;
-      return part;
-    }
-    remaining = 0;
-    return '…';
-  });
+  const { index } = truncatedWidth(line, { limit: Math.max(0, columns - mark.length) });
+  return line.slice(0, index) + mark + (line.slice(index).match(colourCode) ?? []).join('');
 }

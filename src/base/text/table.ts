@@ -61,21 +61,33 @@ export function* tableLines(
       for (const line of fillLines(rest, maxWidth - foldedIndent.length)) yield foldedIndent + line;
     }
   }
-  if (rowCount <= maxLibraryRows) yield* drawWithLibrary([...lines()], widths);
-  else for (const line of lines()) yield typeof line === 'string' ? line : padded(line, widths);
+  if (rowCount > maxLibraryRows) {
+    for (const line of lines()) yield typeof line === 'string' ? line : padded(line, widths);
+    return;
+  }
+  const all = [...lines()];
+  const drawn = drawnByLibrary(all.filter((line) => typeof line !== 'string')).values();
+  for (const line of all) yield typeof line === 'string' ? line : drawn.next().value!;
 }
 
-function drawWithLibrary(lines: readonly Line[], widths: readonly number[]): readonly string[] {
+/** A table without a head and without a limit of its width. Each row gives one line. */
+export function alignedRows(rows: readonly (readonly string[])[]): readonly string[] {
+  if (rows.length <= maxLibraryRows) return drawnByLibrary(rows);
+  const widths = rows[0]!.map((_, at) => rows.reduce((width, row) => Math.max(width, displayWidth(row[at]!)), 0));
+  return rows.map((row) => padded(row, widths));
+}
+
+function drawnByLibrary(rows: readonly (readonly string[])[]): readonly string[] {
+  if (rows.length === 0) return [];
   const table = new Table({
     chars: noBorders,
     style: { head: [], border: [], 'padding-left': 0, 'padding-right': columnGap },
   });
-  // A first row of spaces sets the widths. With colWidths, the library would cut cells that it measures differently.
-  table.push(widths.map((width) => ' '.repeat(width)));
-  for (const line of lines) if (typeof line !== 'string') table.push(line.map((cell) => cell.replaceAll('\n', '\\n')));
-  const texts = table.toString().split('\n');
-  let next = 1;
-  return lines.map((line) => (typeof line === 'string' ? line : texts[next++]!.trimEnd()));
+  for (const row of rows) table.push(row.map((cell) => cell.replaceAll('\n', '\\n')));
+  return table
+    .toString()
+    .split('\n')
+    .map((line) => line.trimEnd());
 }
 
 function padded(cells: readonly string[], widths: readonly number[]): string {

@@ -34,7 +34,9 @@ export class ColourCodes {
 
   /** @param mark random digits */
   constructor(mark: string) {
-    this.start = `\u001b[${mark};`;
+    // Libraries recognize a colour code by a few numbers with at most four digits. No colour has a number above 999.
+    const numbers = [0, 3, 6, 9].map((at) => `1${mark.slice(at, at + 3).padEnd(3, '0')}`);
+    this.start = `\u001b[${numbers.join(';')};`;
   }
 
   /** Adds the mark to a code such as \x1b[31m. */

@@ -1,4 +1,4 @@
-import { concatBytes, toText, uninitializedBytes } from '../../base/bytes';
+import { concatBytes, toText } from '../../base/bytes';
 import { LimitReached } from '../../base/jvm/limit';
 import type { Phrase } from '../../base/text/phrase';
 import { TranslatedCommandError } from '../../base/text/translatedCommandError';
@@ -66,7 +66,7 @@ export function readFileFromDisk(path: string): Uint8Array {
   return useAndClose(fileSystem().open(pathToOpen(path), 'read'), (file) => {
     const pieces = new ChunkCollector(path);
     for (;;) {
-      const piece = uninitializedBytes(pieceBytes);
+      const piece = new Uint8Array(pieceBytes);
       const length = file.read(piece);
       if (length === 0) return pieces.bytes();
       pieces.add(piece.subarray(0, length));

@@ -1,4 +1,4 @@
-import { toBytes, uninitializedBytes, writeUtf8 } from '../../base/bytes';
+import { toBytes, writeUtf8 } from '../../base/bytes';
 import { escapeControls } from '../../base/text/visible';
 import { unlessFailed } from '../../base/unlessFailed';
 import { currentBudget, workUnitsPer } from '../../base/workBudget';
@@ -21,7 +21,7 @@ export class BrokenPipeError extends Error {}
  */
 export class Output {
   /** Texts are joined in this buffer, so that memory stays small even for long output. */
-  private readonly chunk = uninitializedBytes(chunkBytes);
+  private readonly chunk = new Uint8Array(chunkBytes);
   private size = 0;
   private stream: 1 | 2 = 1;
   /** The number of bytes that were sent to standard output. */

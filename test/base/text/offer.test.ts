@@ -38,6 +38,7 @@ const withoutWarnings = [
   'features/views/changes/pending.ts: const advance',
   // The pages of status and explain
   'features/views/status/draw.ts',
+  'features/views/status/summary.ts',
   'features/views/status/compose/adviceText.ts',
   'features/advice/explain/diagnosis/symptoms.ts',
   'features/advice/explain/cluster/brokerPage.ts: printer.printCommands',

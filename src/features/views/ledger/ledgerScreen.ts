@@ -1,5 +1,6 @@
 import { Tail } from '../../../base/tail';
-import { cutLine, displayWidth, padEnd, wrapLine } from '../../../base/text/columns';
+import { cutLine, displayWidth, wrapLine } from '../../../base/text/columns';
+import { alignedRows } from '../../../base/text/table';
 import { escapeControls } from '../../../base/text/visible';
 import type { Canvas } from '../../common/command/printing/canvas';
 import { ackPhrase, holdersPhrase, isProblemEntry, type LedgerEntry, notesOf, statusOf } from './ledgerLines';
@@ -17,15 +18,15 @@ export function* recordRows(entries: Iterable<LedgerEntry>, canvas: Canvas): Ite
       entry.offset === null ? '-' : translate(['offset {0}', entry.offset]),
       cutLine(escapeControls(entry.value ?? 'null'), maxValueColumns),
       translate(holdersPhrase(entry)),
+      statusOf(entry, canvas),
     ]);
-    const widths = cells[0]!.map((_, at) => Math.max(...cells.map((row) => displayWidth(row[at]!))));
+    const rows = alignedRows(cells);
     for (const [index, entry] of part.entries()) {
       const epoch = entry.leaderEpoch === null ? [] : [translate(['epoch {0}', entry.leaderEpoch])];
       const heading = [entry.partition, ...epoch, translate(ackPhrase(entry))].join(', ');
       if (heading !== lastHeading) yield paint.heading(heading);
       lastHeading = heading;
-      const padded = cells[index]!.map((cell, at) => padEnd(cell, widths[at]!));
-      const row = `  ${[...padded, statusOf(entry, canvas)].join('  ')}`;
+      const row = `  ${rows[index]}`;
       const notes = [...notesOf(entry, canvas)];
       const whole = [row, ...notes.map(({ text, colour }) => colour(text))].join('  ');
       if (displayWidth(whole) <= columns) yield whole;

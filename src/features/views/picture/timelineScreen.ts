@@ -1,5 +1,5 @@
-import { displayWidth, padEnd } from '../../../base/text/columns';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
+import { alignedRows } from '../../../base/text/table';
 import type { CliContext } from '../../common/command/context';
 import type { Canvas } from '../../common/command/printing/canvas';
 import { commandWith, drawnToFit, fitsScreen, freeRows } from '../../common/command/printing/scrolling';
@@ -77,16 +77,15 @@ function weightOf(changes: readonly Change[]): number {
 
 function changeLines({ moments }: Timeline, changes: readonly Change[], canvas: Canvas): string[] {
   const headings = new CauseHeadings(canvas, { isBrief: true });
-  const leaders = changes.map((change) => leaderText(change, canvas));
-  const nameWidth = changes.reduce((width, { name }) => Math.max(width, name.length), 0);
-  const leaderWidth = leaders.reduce((width, text) => Math.max(width, displayWidth(text)), 0);
+  const rows = alignedRows(
+    changes.map((change) => {
+      const isr = transition(change, ({ isr: ids }) => ids.join() || canvas.translate(['none']));
+      return [change.name, leaderText(change, canvas), `ISR ${isr}`];
+    }),
+  );
   return changes.flatMap((change, at) => {
     const { timeMs, why, events } = moments[change.after.from]!;
-    const isr = transition(change, ({ isr: ids }) => ids.join() || canvas.translate(['none']));
-    return [
-      ...headings.above({ timeMs, why, cause: events[0]?.cause }),
-      `  ${padEnd(change.name, nameWidth)}  ${padEnd(leaders[at]!, leaderWidth)}  ISR ${isr}`,
-    ];
+    return [...headings.above({ timeMs, why, cause: events[0]?.cause }), `  ${rows[at]}`];
   });
 }
 

@@ -149,6 +149,8 @@ function formatAnswer(answer: Fields, ids: ReadonlyMap<string, string>): string 
       return value.replace(/[\w-]{22,36}$/, 'ID');
     if (key === 'documentation') return typeof value === 'string' ? 'a text' : value;
     if (key === 'topicId') return names.get(value as string) ?? (fixedTopicIds.has(value as string) ? value : 'an id');
+    if (value instanceof Uint8Array) return `${value.length} bytes`;
+    // A Buffer has become JSON already.
     if (typeof value === 'object' && value !== null && (value as { type?: string }).type === 'Buffer')
       return `${(value as { data: number[] }).data.length} bytes`;
     return value;

@@ -341,6 +341,7 @@ describe('replication show on a terminal', () => {
   test('draws the partitions of a topic that have records first, and JSON has all', async () => {
     const { piped, show, data } = await cluster({ topic: '--partitions 5 --replication-factor 2' });
     await piped('produce orders paid --partition 4');
+    useWindow(24);
     expect(await show('replication show orders')).toMatch(
       /^orders-4: .*Not shown: 2 partitions. See one: .* orders-2\n$/s,
     );
