@@ -4,7 +4,7 @@ import { countRecords, create, producerCommand, Reader, readBusyTopic, withoutWa
 
 const { createCluster } = createRequire(import.meta.url)('kafka-lab');
 
-/** A simulated broker has no process and no log file. Here its id is its process id. */
+/** A simulated broker has no process, no folder and no log file. Here its id is its process id. */
 const standIns = `
 pgrep() { ps -p "$ID" > /dev/null && echo "$ID"; }
 ps() { kafka-lab assert "broker $2 running" > /dev/null 2>&1 && echo "$2 java"; }
@@ -13,7 +13,7 @@ const writeLog = 'mkdir -p "logs/broker-$ID"; kafka-lab log "$ID" > "$LOG"';
 
 async function newReader(profile) {
   const brokerConfig = { 'auto.leader.rebalance.enable': false };
-  const cluster = await createCluster({ profile, brokers: 5, seed: 7, clock: 'script', brokerConfig });
+  const cluster = await createCluster({ profile, brokers: 5, seed: 7, throwOnFailure: false, brokerConfig });
   onTestFinished(cluster.close);
   await cluster.shell('for id in 1 2 3 4 5; do kafka-lab broker config $id > server-$id.properties; done');
   await cluster.run('kafka-lab replication catch-up 45s');
@@ -27,7 +27,9 @@ sleep 1
 ${script}
 builtin kill $writer; wait $writer`;
   const reader = new Reader(async (typed) => {
-    const script = typed.replace(reader.blocks.readLog, (block) => `${writeLog}\n${block}`);
+    const script = typed
+      .replace(reader.blocks.readLog, (block) => `${writeLog}\n${block}`)
+      .replace(reader.blocks.hasData, 'has_data() { true; }');
     const text = `exec 2>&1\n${standIns}\n${load.isOn ? underLoad(script) : script}`;
     return withoutWarnings((await cluster.shell(text, { timeoutMs: 150_000 })).stdout);
   });
@@ -46,7 +48,7 @@ describe.each(['4.3-kraft', '2.8-zk'])('the guide for a real cluster, on %s', (p
     expect(output.includes('NotEnoughReplicasException')).toBe(hasZooKeeper);
   });
 
-  test.each(['broker-api-versions', 'topics', ...(hasZooKeeper ? [] : ['metadata-quorum'])])(
+  test.each(['broker-api-versions', 'topics', ...(hasZooKeeper ? [] : ['metadata-quorum', 'log-dirs'])])(
     'a failure of kafka-%s prevents the stop and the election',
     async (tool) => {
       const { cluster, reader } = await newReader(profile);
@@ -55,6 +57,29 @@ describe.each(['4.3-kraft', '2.8-zk'])('the guide for a real cluster, on %s', (p
       const output = await reader.typeAt(1, failAfterOutput, stop, electPreferred);
       expect(output).toMatch(/ java\n(?:NO: Cannot .*\n){2}$/);
       expect(await cluster.run("kafka-lab assert 'broker 1 running'")).toMatchObject({ exitCode: 0 });
+    },
+  );
+
+  test('an empty list of topics is no yes', async () => {
+    const { reader } = await newReader(profile);
+    await reader.type(create('single', '2', 1));
+    const output = await reader.type('kafka-topics.sh() { true; }', 'can_stop 2; healthy');
+    expect(output).toMatch(
+      hasZooKeeper ? /^(?:NO: ZooKeeper has other.*\n){2}$/ : /^(?:NO: single-0 is not in.*\n){2}$/,
+    );
+  });
+
+  test("another broker's offline partition does not prevent a stop", async () => {
+    const { reader } = await newReader(profile);
+    await reader.type(create('single', '5', 1), create('orders', '1:2:3', 2));
+    expect(await reader.signal(5, 'TERM', 'sleep 30', 'can_stop 1')).toMatch(/\nyes\n$/);
+  });
+
+  test.runIf(hasZooKeeper).each(['ZOOKEEPER=', 'ZOOKEEPER=localhost:2181/other', 'zookeeper-shell.sh() { true; }'])(
+    'after %s, the answer is no',
+    async (line) => {
+      const { reader } = await newReader(profile);
+      expect(await reader.type('healthy', line, 'healthy')).toMatch(/^yes\n(?:.*\n)*NO: Cannot ask ZooKeeper.*\n$/);
     },
   );
 

@@ -1,11 +1,11 @@
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { originalsIn } from '../../src/features/course/labs/catalog/labCatalog';
 import { labNumber, readTracks } from '../../src/features/course/labs/catalog/tracks';
 import { spawnSync } from '../childProcess.mjs';
-import { hasShellcheck } from '../machine';
-import { projectFolder } from '../process/sandbox';
+import { hasGnuShell, hasShellcheck, hasZsh } from '../machine';
+import { projectFolder, Sandbox } from '../process/sandbox';
 import { tokensOf } from './pageExamples';
 import { blocksOf, namedBlocks, page, referencePage } from './realClusterPage';
 
@@ -52,6 +52,62 @@ test('each block is still complete with the indent that a terminal shows', () =>
     spawnSync('bash', ['-n'], { input: block.replaceAll(/^/gm, '    '), encoding: 'utf8' }).stderr;
   expect(problemsOf('if true; then\ncat <<END\ntext\nEND\nfi')).not.toBe('');
   expect(Object.values(namedBlocks()).map(problemsOf).join('')).toBe('');
+});
+
+test("no block has a comment of the shell, which zsh's prompt would run as a command", () => {
+  const withoutQuotes = Object.values(namedBlocks()).map((block) => block.replaceAll(/'[^']*'|"[^"]*"/g, ''));
+  expect(withoutQuotes.filter((block) => block.includes('#'))).toEqual([]);
+});
+
+describe.runIf(hasGnuShell).each(['bash', ...(hasZsh ? ['zsh'] : [])])('in %s', (shell) => {
+  function inFolder(files, ...lines) {
+    const sandbox = new Sandbox();
+    onTestFinished(() => sandbox.remove());
+    for (const [path, text] of Object.entries(files)) {
+      mkdirSync(join(sandbox.folder, path, '..'), { recursive: true });
+      writeFileSync(join(sandbox.folder, path), text);
+    }
+    const input = [namedBlocks().functions, ...lines].join('\n');
+    return spawnSync(shell, ['-f', '-c', input], { cwd: sandbox.folder, encoding: 'utf8' }).stdout;
+  }
+
+  test('a tool gets CLIENT_FILE as one option', () => {
+    const tool = `kafka-topics.sh() { printf '<%s>' "$@"; }`;
+    expect(inFolder({}, tool, "SERVERS=s CLIENT_FILE='a b'", 'kafka topics --list')).toBe(
+      '<--bootstrap-server><s><--command-config=a b><--list>',
+    );
+  });
+
+  test.each([
+    ['log.dirs=new\nlog.dirs = a, b\r\n', 'yes\n'],
+    ['log.dirs=a\nlog.dirs=new', 'NO: new has no data of broker 1. Check f.\n'],
+    ['log.dirs=a,other', 'NO: other has no data of broker 1. Check f.\n'],
+    ['log.dirs=formatted', 'NO: formatted has no data of broker 1. Check f.\n'],
+    ['', 'NO: log.dirs has no data of broker 1. Check f.\n'],
+  ])('has_data answers for the file %j', (f, answer) => {
+    const files = { f, 'formatted/meta.properties': 'node.id=1\n' };
+    for (const [dir, line] of Object.entries({ a: 'node.id=1', b: 'broker.id=1', other: 'node.id=11' }))
+      Object.assign(files, {
+        [`${dir}/meta.properties`]: `${line}\n`,
+        [`${dir}/recovery-point-offset-checkpoint`]: '',
+      });
+    expect(inFolder(files, 'FILE=f ID=1', namedBlocks().hasData, 'has_data && echo yes')).toBe(answer);
+  });
+
+  test.each([
+    ['Mon Jan  1 00:00:00 2001', ''],
+    ['Fri Jan  1 00:00:00 2100', 'unchanged\n'],
+    ['no time', ''],
+  ])('the check of the file answers for a process that began at %s', (time, answer) => {
+    expect(inFolder({ f: '' }, `FILE=f; ps() { echo '${time}'; }`, namedBlocks().checkFile)).toBe(answer);
+  });
+
+  test("the log's filter shows the reasons of a failed start, without stack frames and older lines", () => {
+    const reasons = ['[2026-01-02 00:00:01,000] ERROR Exiting', 'a.ConfigException: Invalid value', 'Caused by: b'];
+    const log = ['[2026-01-01 00:00:00,000] ERROR old', 'its reason', ...reasons.toSpliced(2, 0, '\tat a.b(c)')];
+    const lines = ["LOG=log SINCE='[2026-01-02 00:00:00'", namedBlocks().readLog];
+    expect(inFolder({ log: log.join('\n') }, ...lines)).toBe(`${reasons.join('\n')}\n`);
+  });
 });
 
 test('the commands fit into a terminal of 80 columns, and need no kafka-lab', () => {

@@ -11,8 +11,8 @@ export const blocksOf = (path: string): string[] =>
 /** A name for each block of the two pages, from top to bottom. The tests replace the blocks with example values. */
 const blockNames = [
   ...['exampleServers', 'functions'],
-  ...['listNodes', 'exampleFiles', 'findProcess', 'useSystemd', 'useSignal', 'edit', 'stop', 'start', 'readLog'],
-  'awaitIsr',
+  ...['listNodes', 'exampleFiles', 'findProcess', 'checkFile', 'hasData', 'useSystemd', 'useSignal'],
+  ...['edit', 'stop', 'start', 'readLog', 'awaitIsr'],
   ...['examplePlan', 'executePlan', 'verifyPlan'],
   ...['exampleSetting', 'readSetting', 'changeSetting', 'checkSetting'],
   ...['electPreferred', 'checkLeaders'],
@@ -48,12 +48,12 @@ export class Reader {
   constructor(private readonly shell: (script: string) => Promise<string>) {}
 
   type(...lines: readonly string[]): Promise<string> {
-    return this.shell([`SERVERS=${servers}`, this.blocks.functions, ...lines].join('\n'));
+    return this.shell([`SERVERS=${servers} ZOOKEEPER=localhost:2181`, this.blocks.functions, ...lines].join('\n'));
   }
 
   typeAt(id: number, ...lines: readonly string[]): Promise<string> {
     const files = `FILE=$PWD/server-${id}.properties LOG=logs/broker-${id}/server.log`;
-    return this.type(files, this.blocks.findProcess!, this.blocks.useSignal!, ...lines);
+    return this.type(files, this.blocks.findProcess!, this.blocks.hasData!, this.blocks.useSignal!, ...lines);
   }
 
   /** Stops a broker without asking `can_stop`. */

@@ -6,7 +6,7 @@ import { namedBlocks, page } from '../docs/realClusterPage';
 import { isLong, printFigure } from '../long';
 import { projectFolder } from '../process/sandbox';
 import { seed } from '../seed';
-import { judge, situations, stalledFollower } from './guideAnswers';
+import { judge, situations, stalledFollower, unreachedBroker } from './guideAnswers';
 
 /** These trust Kafka's lists, which miss a broker that has just crashed, and are stale without a quorum. */
 const trustingFunctions = `
@@ -17,8 +17,8 @@ healthy() { empty unavailable && empty under-min-isr; }`;
 const runs = isLong ? 500 : 150;
 const timeout = 1_800_000;
 
-async function findsWrongYes(functions, question, isOfKind) {
-  for (const situation of fc.sample(situations, { numRuns: 3000, seed }).filter(isOfKind))
+async function findsWrongYes(functions, question, isOfKind, sampleSize = 3000) {
+  for (const situation of fc.sample(situations, { numRuns: sampleSize, seed }).filter(isOfKind))
     if ((await judge(functions, situation))[question] === 'wrong yes') return true;
   return false;
 }
@@ -39,9 +39,17 @@ test('the search finds a wrong yes if the stopped node still counts as a voter',
   expect(await findsWrongYes(functions, 'canStop', ({ options }) => options.combined), `seed ${seed}`).toBe(true);
 });
 
-test('the guide names the exception', () => {
+test('the search finds a wrong yes if nothing confirms the ISRs of a ZooKeeper broker', { timeout }, async () => {
+  const functions = namedBlocks().functions.replace('then compare_with_zookeeper', 'then true');
+  const hasOldMetadata = ({ steps, topics, askedBrokers: [, asked] }) =>
+    steps.at(-1)?.includes(`cut 1 ${asked};`) &&
+    topics[0].partitions.some((ids) => ids[0] === 1 && ids.includes(asked));
+  expect(await findsWrongYes(functions, 'canStop', hasOldMetadata, 30_000), `seed ${seed}`).toBe(true);
+});
+
+test('the guide names the exceptions', () => {
   const text = readFileSync(join(projectFolder, page), 'utf8').replaceAll('\n', ' ');
-  expect(text).toContain(stalledFollower);
+  for (const excuse of [stalledFollower, unreachedBroker]) expect(text).toContain(excuse);
 });
 
 test("the guide's functions say no wrong yes", { timeout }, async () => {

@@ -6,8 +6,9 @@ import { profiles } from '../../src/base/profiles/profiles';
 
 const { createCluster } = createRequire(import.meta.url)('kafka-lab');
 
-/** The one failure that excuses a wrong yes. The guide names it under "What they cannot see". */
+// These two failures excuse a wrong yes. The guide names them under "What they cannot see".
 export const stalledFollower = 'A follower that has stopped copying stays in the ISR';
+export const unreachedBroker = 'a broker that the controller cannot reach can stay in the ISR';
 
 const topicNames = ['PAYMENT_FAILED', 'orders', 'ERROR'];
 const replicasOn = (ids, minLength, maxLength) => fc.shuffledSubarray(ids, { minLength, maxLength });
@@ -36,12 +37,17 @@ function stepsOn(ids, { hasZooKeeper, combined }) {
   const ofControllers = withId([101, 102, 103], 'kafka-lab controller kill ID', 'kafka-lab controller stop ID');
   const ofQuorum = combined ? twoCrashes : ofControllers;
   const ofZooKeeper = fc.constantFrom('kafka-lab zookeeper kill', 'kafka-lab zookeeper start');
+  // Broker 1 is the first controller. The cut broker keeps its metadata, while the ISRs shrink.
+  const oldMetadata = withId(
+    ids.slice(1),
+    `kafka-lab fault cut 1 ID; kafka-lab produce ${topicNames[0]} x --acks 1; sleep 600`,
+  );
   const plan = (replicas) =>
     JSON.stringify({ version: 1, partitions: [{ topic: topicNames[0], partition: 0, replicas }] });
   const step = fc.oneof(
     crash,
     catchUp,
-    hasZooKeeper ? ofZooKeeper : ofQuorum,
+    ...(hasZooKeeper ? [ofZooKeeper, oldMetadata] : [ofQuorum]),
     withId(ids, 'kafka-lab broker stop ID', 'kafka-lab broker restart ID', 'kafka-lab broker start --all'),
     withId(ids, 'kafka-lab fault slow-follower ID', 'kafka-lab fault pause ID', 'kafka-lab fault clear'),
     fc.constantFrom('sleep 1', 'sleep 5', 'sleep 20', 'sleep 600'),
@@ -75,6 +81,8 @@ export const situations = fc
       topics: topicsOn(ids),
       steps: stepsOn(ids, { hasZooKeeper, combined }),
       broker: fc.constantFrom(...ids),
+      /** The broker that each call of a tool asks first. */
+      askedBrokers: fc.array(fc.constantFrom(...ids), { minLength: 4, maxLength: 4 }),
     });
   });
 
@@ -88,17 +96,25 @@ function setUpScript({ topics, catchUp }) {
   return ['set -e', ...creations, `kafka-lab replication catch-up ${catchUp}`].join('\n');
 }
 
+/** Java's client picks a broker at random, while the simulated one takes the first that answers. */
+function randomBrokersScript({ askedBrokers }) {
+  const tools = ['broker-api-versions', 'metadata-quorum', 'topics', 'log-dirs'];
+  return `printf 'localhost:%s\\n' ${askedBrokers.map((id) => 9091 + id).join(' ')} > asked
+next_broker() { head -n 1 asked; { tail -n +2 asked; head -n 1 asked; } > rotated; mv rotated asked; }
+${tools.map((tool) => `kafka-${tool}.sh() { kafka-${tool} "$1" "$(next_broker),$2" "\${@:3}"; }`).join('\n')}`;
+}
+
 /** The cause in a no, without names and numbers. */
 const reasonIn = (output) => /^NO: (?:\S+-\d )?([^.:]*)/m.exec(output)?.[1].replaceAll(/\d+/g, 'N');
 
 /**
  * Returns a verdict for `healthy` and one for `can_stop`: 'true yes', 'wrong yes', 'true no', 'needless no (REASON)',
- * 'no without a reason', or `stalledFollower`. A no is needless if no write fails, also if the guide's rule demands it.
+ * 'no without a reason', or an excuse. A no is needless if no write fails, also if the guide's rule demands it.
  */
 export async function judge(functions, situation) {
   const brokerConfig = { 'min.insync.replicas': situation.defaultMinimum, 'auto.create.topics.enable': false };
-  const cluster = await createCluster({ ...situation.options, brokerConfig, seed: 7, clock: 'script' });
-  const env = { SERVERS: 'localhost:9092,localhost:9093,localhost:9094' };
+  const cluster = await createCluster({ ...situation.options, brokerConfig, seed: 7, throwOnFailure: false });
+  const env = { SERVERS: 'localhost:9092,localhost:9093,localhost:9094', ZOOKEEPER: 'localhost:2181' };
   const shell = (script, options = {}) => cluster.shell(script, { env, timeoutMs: 150_000, ...options });
   const must = (command) => cluster.run(command, { throwOnFailure: true });
   const fails = async (command) => (await cluster.run(command)).exitCode !== 0;
@@ -131,27 +147,38 @@ export async function judge(functions, situation) {
     return after.filter((failure) => !before.some((old) => isDeepStrictEqual(old, failure)));
   }
 
-  async function partitionsWithStalledFollower() {
-    const { faults, partitions } = JSON.parse((await must('kafka-lab status --all --format json')).stdout).data;
-    const stalled = faults.filter(({ kind }) => kind === 'slow-follower').map(({ target }) => Number(target));
-    return partitions.filter(({ isr }) => isr.some((id) => stalled.includes(id)));
+  /** Returns a function that gives the excuse for a failed write, if there is one. */
+  async function excuses() {
+    const { faults, partitions, controller } = JSON.parse(
+      (await must('kafka-lab status --all --format json')).stdout,
+    ).data;
+    const idsOf = (wanted) =>
+      faults.filter(({ kind }) => kind === wanted).map(({ target }) => target.split(' ').map(Number));
+    return (failure) => {
+      const { isr = [] } =
+        partitions.find(({ topic, partition }) => topic === failure.topic && partition === failure.partition) ?? {};
+      if ([...idsOf('slow-follower'), ...idsOf('cut')].some((ids) => ids.every((id) => isr.includes(id))))
+        return stalledFollower;
+      const unreached = idsOf('cut')
+        .filter((ids) => ids.includes(controller.id))
+        .flat();
+      return unreached.some((id) => id !== controller.id && isr.includes(id)) ? unreachedBroker : undefined;
+    };
   }
 
   async function verdictOf(question, trial) {
     await must('kafka-lab snapshot restore asked');
-    const { exitCode, stdout, stderr } = await shell(`${functions}\n${question}`);
+    const { exitCode, stdout, stderr } = await shell([randomBrokersScript(situation), functions, question].join('\n'));
     if (exitCode > 1) throw new Error(`${question} has ended with ${exitCode}: ${stderr}`);
     await must('kafka-lab snapshot save answered --force');
-    const excused = await partitionsWithStalledFollower();
+    const excuseFor = await excuses();
     const failures = await trial();
     if (exitCode !== 0) {
       if (reasonIn(stdout) === undefined) return 'no without a reason';
       return failures.length > 0 ? 'true no' : `needless no (${reasonIn(stdout)})`;
     }
     if (failures.length === 0) return 'true yes';
-    const isExcused = ({ topic, partition }) =>
-      excused.some((each) => each.topic === topic && each.partition === partition);
-    return failures.every(isExcused) ? stalledFollower : 'wrong yes';
+    return failures.every(excuseFor) ? excuseFor(failures[0]) : 'wrong yes';
   }
 
   try {

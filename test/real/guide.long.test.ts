@@ -1,5 +1,7 @@
+import { connect, createServer, type Socket } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import {
+  blocksOf,
   countRecords,
   create,
   producerCommand,
@@ -8,6 +10,7 @@ import {
   withoutWarnings,
   write,
 } from '../docs/realClusterPage';
+import { launcherText } from '../process/sandbox';
 import { brokerFile, OperatedCluster } from './operatedCluster';
 
 // npm run test:long -- real-guide: it follows docs/guide/real-cluster.md on real Kafka.
@@ -21,12 +24,43 @@ const settings = [
   '',
 ].join('\n');
 
+const ids = [1, 2, 3, 4, 5];
+
+/** With ZooKeeper, the controller reaches each broker through a relay of its own. */
+const controlSettings = (id: number) => `control.plane.listener.name=CONTROL
+listeners=PLAINTEXT://localhost:${9091 + id},CONTROL://127.0.0.1:${19091 + id}
+advertised.listeners=PLAINTEXT://localhost:${9091 + id},CONTROL://127.0.0.1:${29091 + id}
+listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROL:PLAINTEXT
+`;
+
+/** Opens the relay of a broker, and returns a function that closes it. */
+function openRelay(id: number): () => void {
+  const sockets = new Set<Socket>();
+  const server = createServer((client) => {
+    const broker = connect(19091 + id, '127.0.0.1');
+    for (const socket of [client, broker]) {
+      sockets.add(socket.on('error', () => undefined));
+      socket.on('close', () => [client, broker].map((each) => each.destroy()));
+    }
+    client.pipe(broker).pipe(client);
+  }).listen(29091 + id, '127.0.0.1');
+  return () => {
+    server.close();
+    for (const socket of sockets) socket.destroy();
+  };
+}
+
+const kafkaLab = `KAFKA_LAB_HOME=copy ${launcherText}`;
+const copyAndRehearse = (source: string, words: string) =>
+  `${kafkaLab} init --force --like ${source} && ${kafkaLab} rehearse ${words}; echo "exit $?"`;
+
 describe.each(['4.3-kraft', '2.8-zk'] as const)(
   'the guide on a real cluster like %s',
   { timeout: 1_800_000 },
   (profile) => {
     const hasZooKeeper = profile.endsWith('-zk');
     let cluster: OperatedCluster;
+    const closeRelay = new Map<number, () => void>();
     const reader = new Reader(async (script) => {
       const { output } = await cluster.shell(script);
       console.log(`$ ${script.split('\n').at(-1)}\n${output.slice(-1500)}`);
@@ -35,9 +69,15 @@ describe.each(['4.3-kraft', '2.8-zk'] as const)(
 
     beforeAll(async () => {
       cluster = new OperatedCluster(profile);
-      await cluster.start([1, 2, 3, 4, 5].map((id) => brokerFile(profile, id) + settings));
+      if (hasZooKeeper) for (const id of ids) closeRelay.set(id, openRelay(id));
+      const ownSettings = (id: number) =>
+        `log.dirs=${cluster.folder}/data-${id}\n${hasZooKeeper ? controlSettings(id) : ''}`;
+      await cluster.start(ids.map((id) => brokerFile(profile, id) + settings + ownSettings(id)));
     }, 600_000);
-    afterAll(() => cluster.close(), 120_000);
+    afterAll(() => {
+      for (const close of closeRelay.values()) close();
+      return cluster.close();
+    }, 120_000);
 
     test("the list of nodes has each broker's process, heap and file", async () => {
       const pid = /process (\d+)/.exec(await reader.typeAt(2))![1];
@@ -81,6 +121,72 @@ describe.each(['4.3-kraft', '2.8-zk'] as const)(
       expect(counts.acknowledged).toBeGreaterThan(1000);
       expect(counts.lost).toBe(0);
       expect(counts.exceptions).not.toContain('NotEnoughReplicasException');
+    });
+
+    test('a copy is safe to restart, from the saved text and from the running cluster', async () => {
+      const commands = blocksOf('docs/guide/your-cluster.md')
+        .find((block) => block.includes('> quorum.txt'))!
+        .split('\n');
+      // Kafka 2.8 lacks these two scripts.
+      const offered = commands.filter((line) => !hasZooKeeper || !/get-offsets|metadata-quorum/.test(line));
+      const save = offered.map((line) => line.replace('HOST', 'localhost').replace('> ', '> saved/'));
+      // On a busy machine, a node can lag for a moment.
+      for (const lines of [
+        ['mkdir -p saved', ...save, copyAndRehearse('saved/*', 'restart')],
+        [copyAndRehearse('localhost:9092', 'restart')],
+      ])
+        await expect.poll(() => reader.type(...lines), { timeout: 180_000 }).toMatch(/^Verdict: safe$.*^exit 0$/ms);
+      const plan = reader.blocks.examplePlan!.replace('2, 1, 3', '1, 2, 4');
+      const verdict = await reader.type(plan, `${kafkaLab} rehearse reassign plan.json`);
+      expect(verdict.split('\n')[0]).toBe(`Verdict: safe${hasZooKeeper ? ' (free disk space was not checked)' : ''}`);
+    });
+
+    test('an older bad line and a new log.dirs are found, and the log shows the reason', async () => {
+      const { checkFile, stop, start, readLog, awaitIsr } = reader.blocks;
+      await reader.signal(4, 'TERM');
+      await reader.start(4);
+      expect(await reader.typeAt(4, checkFile!)).toMatch(/\nunchanged\n$/);
+      const append = (line: string) => `cp -p "$FILE" good.properties; echo ${line} >> "$FILE"`;
+      const restore = 'cp -p good.properties "$FILE"';
+      expect(await reader.typeAt(4, append('log.dirs=new'), checkFile!, stop!, restore)).toMatch(
+        /^(?!.*unchanged).*\nNO: new has no data of broker 4.*\n$/s,
+      );
+      await reader.signal(4, 'TERM');
+      const failedStart = [
+        append('log.retention.hours=7d'),
+        start!,
+        'while compgen -G "pids/broker-4.*"; do sleep 1; done',
+      ];
+      expect(await reader.typeAt(4, ...failedStart, readLog!, restore)).toMatch(/ERROR .*\n.*Invalid value 7d for/);
+      await reader.typeAt(4, start!, awaitIsr!);
+    });
+
+    test.runIf(hasZooKeeper)('a broker that the controller cannot reach gives no yes, and no safe copy', async () => {
+      const controller = /"brokerid":(\d)/.exec(await reader.type('zk get /controller'))![1];
+      const id = controller === '5' ? 4 : 5;
+      const address = `localhost:${9091 + id}`;
+      await reader.type(create('old', `1:2:${id}`, 2), write('old', 'one'), 'until can_stop 1; do sleep 2; done');
+      const stateOf = 'zk get /brokers/topics/old/partitions/0/state';
+      closeRelay.get(id)!();
+      // After a change of leader that it does not hear of, the broker cannot fetch, and leaves the ISR.
+      await reader.type(
+        reader.blocks.examplePlan!.replace('orders', 'old').replace('2, 1, 3', `2, 1, ${id}`),
+        'until kafka reassign-partitions --reassignment-json-file plan.json --execute; do sleep 2; done',
+        'until kafka leader-election --election-type preferred --topic old --partition 0; do sleep 2; done',
+        `until ${stateOf} | grep -E '"isr":.[12],[12]]'; do sleep 2; done`,
+        `SERVERS=${address}`,
+        `until kafka topics --describe | tee old.txt | grep 'Topic: old.*Isr: 1,2,${id}'; do :; done`,
+      );
+      const withOldList = await reader.type('kafka-topics.sh() { cat old.txt; }', 'can_stop 1');
+      expect(withOldList).toMatch(/^NO: ZooKeeper has other partitions or ISRs/);
+      expect(await reader.type('for try in $(seq 9); do can_stop 1; done')).toMatch(/^(?:NO: .*\n){9}$/);
+      for (const source of [address, 'localhost:9092'])
+        expect(await reader.type(copyAndRehearse(source, 'lose 3'))).toMatch(
+          new RegExp(`Verdict: not safe\n- These brokers have old metadata.*: ${id}\\.`),
+        );
+      closeRelay.set(id, openRelay(id));
+      await reader.type('until can_stop 1; do sleep 2; done');
+      await reader.deleteTopic('old');
     });
 
     test('the tools get the file for TLS or SASL', () => reader.useClientFile());
