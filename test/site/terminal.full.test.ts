@@ -23,6 +23,13 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
     await terminal.run('kafka-lab init --seed 7 --force; clear');
   });
 
+  test('status fits the rows of the terminal, and keeps a row for the topic', async () => {
+    await terminal.run(`kafka-topics ${server} --create --topic many --partitions 60`);
+    const text = await terminal.run('kafka-lab status');
+    expect(text).toMatch(/^many +60$/m);
+    expect(text.split('\n').length).toBeLessThan(await terminal.screen.locator('.xterm-rows > *').count());
+  });
+
   test("timeout counts the cluster's time", async () => {
     const timed = (command: string) => terminal.run(`timeout ${command}; echo "code $? at $(date +%T)"`);
     await terminal.run(`kafka-topics ${server} --create --topic t`);

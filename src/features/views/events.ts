@@ -7,7 +7,8 @@ import type { CliContext } from '../common/command/context';
 import { type Canvas, terminalCanvas } from '../common/command/printing/canvas';
 import { type FormatOption, printCode } from '../common/command/printing/output';
 import { commandWith, drawnToFit, freeRows } from '../common/command/printing/scrolling';
-import { type EventOverview, eventLine, eventLines } from './status/events';
+import { mostUrgent } from './status/draw';
+import { type EventOverview, eventLine, eventLines, eventUrgency } from './status/events';
 import { withTimerPlan } from './status/scheduled';
 import { selectedEvents } from './status/selectedEvents';
 
@@ -51,10 +52,16 @@ function lastScreen(context: CliContext, events: Iterable<EventOverview>, canvas
   const { count, values } = new Tail<EventOverview>(freeRows(context)).addAll(events);
   if (count === 0) return [translate(['There are no such events.'])];
   const command = commandWith(context, '--last', String(count));
+  const ofLastCause = values.filter(({ cause }) => cause.id === values.at(-1)!.cause.id);
+  // A cause ends with its least telling events, such as a controller's requests.
+  const latest = (shownCount: number): readonly EventOverview[] =>
+    shownCount < ofLastCause.length
+      ? mostUrgent(ofLastCause.toReversed(), shownCount, eventUrgency).toReversed()
+      : values.slice(-shownCount);
   return drawnToFit(context, count, (shownCount) => [
     ...(shownCount < count
-      ? [paint.faint(translate(['Earlier events left out: {0}. See all: {1}', count - shownCount, command]))]
+      ? [paint.faint(translate(['Events left out: {0}. See all: {1}', count - shownCount, command]))]
       : []),
-    ...eventLines(values.slice(-shownCount), canvas),
+    ...eventLines(latest(shownCount), canvas),
   ]);
 }

@@ -152,6 +152,20 @@ test('a lost record stays on the screen among many newer ones', async () => {
   expect(await show('kafka-lab status')).toContain('a-0: unclean election');
 });
 
+test('ten rows keep the loss, the election and the fix on the screen', async () => {
+  const { piped, show } = await clusterWith(1, { profile: '2.8-zk', height: 10 });
+  const lastRows = async (line) => (await show(`kafka-lab ${line}`)).split('\n').slice(-9).join('\n');
+  await piped(`kafka-topics ${server} --create --topic a --replica-assignment 1:2:3`);
+  for (const words of ['broker stop 3', 'produce a paid', 'broker stop 2 1', 'broker start 3'])
+    await piped(`kafka-lab ${words}`);
+  expect(await lastRows('explain')).toContain('$ kafka-lab broker start');
+  await piped(`kafka-leader-election ${server} --election-type unclean --topic a --partition 0`);
+  expect(await lastRows('events')).toContain('a-0: unclean election');
+  expect(await lastRows('status')).toContain('1 record lost');
+  expect(await lastRows('ledger')).toMatch(/paid .* lost/);
+  expect(await lastRows('replication show a')).toMatch(/^a-0: leader 3.*^ {4}lost .*paid/ms);
+});
+
 describe('the argument of a view', () => {
   test('selects a topic or one of many partitions', async () => {
     const { piped, show, create, data } = await clusterWith(130);
@@ -178,7 +192,7 @@ describe('the argument of a view', () => {
     expect(await listed('orders-1')).toEqual(['orders']);
     const errorOf = async (words) => (await run(`kafka-lab ${words}`, { isTerminal: false })).err;
     expect(await errorOf('status orders-2')).toContain('There is no partition orders-2');
-    expect(await errorOf('ledger orders-2')).toContain('There is no topic orders-2');
+    expect(await errorOf('ledger orders-2')).toContain('There is no partition orders-2');
     expect(await errorOf('status --topic orders-1')).toContain('There is no topic orders-1');
     expect(await errorOf('events orders --topic orders')).toContain('but not both');
   });

@@ -8,7 +8,7 @@ export const viewSentences = {
   '(more: kafka-lab events)': '(더 보기: kafka-lab events)',
   'Back to your own cluster: kafka-lab lab quit': '내 클러스터로 돌아가기: kafka-lab lab quit',
   'There are no such events.': '해당하는 이벤트가 없습니다.',
-  'Earlier events left out: {0}. See all: {1}': '이전 이벤트 {0}건 생략. 모두 보기: {1}',
+  'Events left out: {0}. See all: {1}': '이벤트 {0}건 생략. 모두 보기: {1}',
   'Earlier changes left out: {0}. See all: {1}': '이전 변경 {0}건 생략. 모두 보기: {1}',
   'Earlier lines left out: {0}. See all: {1}': '앞의 {0}줄 생략. 모두 보기: {1}',
   'Not listed: {0}. See all: {1}': '{0} 생략. 모두 보기: {1}',

@@ -23,6 +23,9 @@ export interface Row {
   readonly isPlainText?: boolean;
 }
 
+/** A cause and its best fix need about this many rows. In a lower window, scrolling is better than losing the fix. */
+const minPageRows = 14;
+
 /** Prints explanations for people, in lines that fit the terminal. */
 export class ExplainPrinter {
   private readonly shown = new ShownCommands();
@@ -72,7 +75,7 @@ export class ExplainPrinter {
 
   /** The rows that are left on the screen. Infinite in a pipe. */
   get rowsLeft(): number {
-    return freeRows(this.context) - this.rowCount;
+    return Math.max(freeRows(this.context), minPageRows) - this.rowCount;
   }
 
   /** Each line is indented by `indent` blanks. */

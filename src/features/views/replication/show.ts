@@ -11,7 +11,7 @@ import type { CliContext } from '../../common/command/context';
 import { type Canvas, terminalCanvas } from '../../common/command/printing/canvas';
 import type { FormatOption } from '../../common/command/printing/output';
 import { partitionDrawing } from '../../common/command/printing/partitionDrawing';
-import { fitsScreen, freeRows } from '../../common/command/printing/scrolling';
+import { drawnToFit, fitsScreen, freeRows } from '../../common/command/printing/scrolling';
 import { headingOf, type ReplicaView, replicasOf } from './replicas';
 
 /** These limits apply if the whole text does not fit the screen. */
@@ -75,9 +75,13 @@ function fittingLines(
     const whole = [...detailedLines(view, partitions, Number.POSITIVE_INFINITY, canvas)];
     if (fitsScreen(context, whole)) return whole;
   }
-  return partitions.length > 1
-    ? overviewLines(view, partitions, canvas)
-    : detailedLines(view, partitions, maxListedEpochs, canvas);
+  if (partitions.length > 1)
+    return drawnToFit(context, maxDrawnPartitions, (count) => [...overviewLines(view, partitions, count, canvas)]);
+  const lines = [...detailedLines(view, partitions, maxListedEpochs, canvas)];
+  if (fitsScreen(context, lines)) return lines;
+  // The end of an output stays on the screen, so the records go there.
+  const gap = lines.indexOf('');
+  return [...lines.slice(gap + 1), '', ...lines.slice(0, gap)];
 }
 
 /** Each partition with its records, offsets and epochs. */
@@ -100,16 +104,21 @@ function* detailedLines(
 }
 
 /** The records of a few partitions. Those with records come first. */
-function* overviewLines(view: StoredCluster, partitions: readonly Partition[], canvas: Canvas): Iterable<string> {
+function* overviewLines(
+  view: StoredCluster,
+  partitions: readonly Partition[],
+  count: number,
+  canvas: Canvas,
+): Iterable<string> {
   const { paint, translate } = canvas;
   const hasLogs = logTestOf(view);
   const ordered =
-    partitions.length > maxDrawnPartitions
+    partitions.length > count
       ? [...partitions.filter(hasLogs), ...partitions.filter((each) => !hasLogs(each))]
       : partitions;
-  const drawn = ordered.slice(0, maxDrawnPartitions);
+  const drawn = ordered.slice(0, count);
   for (const partition of drawn) yield* headedDrawing(view, partition, { showsOffsets: false }, canvas);
-  const { topic, partition } = ordered[maxDrawnPartitions] ?? ordered[0]!;
+  const { topic, partition } = ordered[count] ?? ordered[0]!;
   const command = `kafka-lab replication show ${topic}-${partition}`;
   const leftOut = partitions.length - drawn.length;
   yield paint.faint(

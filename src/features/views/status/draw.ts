@@ -235,7 +235,8 @@ function* partitionLines(
   }
   if (partitions.length > 0) yield* compactPartitionTable(partitions, brokers, canvas);
   const remaining = partitionCount - partitions.length;
-  if (remaining === 0) return;
+  // Without a table of partitions, one row about what is missing is enough.
+  if (remaining === 0 || (partitions.length === 0 && layout.topics > 0 && layout.topics < topics.length)) return;
   const count = countPhrase(remaining, 'partition');
   if (layout.topics > 0)
     return yield paint.faint(

@@ -8,6 +8,7 @@ import { currentHost } from '../../../../host/host';
 import type { CliContext } from '../../../common/command/context';
 import { forLearner } from '../../../common/command/hints/promptWords';
 import { ShownCommands } from '../../../common/command/hints/shownCommands';
+import { isBesideGuide } from '../../../common/command/printing/guide';
 import { proseColumns } from '../../../common/command/printing/proseColumns';
 import { heightOf } from '../../labs/commands/pages';
 
@@ -35,7 +36,9 @@ export class DrillPrinter {
   ) {
     this.translate = forLearner(translatorFor(language));
     this.columns = proseColumns(context);
-    this.rows = context.columns === undefined ? Number.POSITIVE_INFINITY : currentHost().terminal.rows || usualRows;
+    // The page's terminal is too low for any text of a drill, so its height is no reason to shorten one.
+    const rows = isBesideGuide(context) ? usualRows : currentHost().terminal.rows || usualRows;
+    this.rows = context.columns === undefined ? Number.POSITIVE_INFINITY : rows;
   }
 
   static async create(context: CliContext, language: string): Promise<DrillPrinter> {
