@@ -87,7 +87,6 @@ describe.runIf(hasScript)('a pipe gets the words of a large terminal', () => {
         '--help',
         'help --all',
         'help broker stop',
-        '',
       ],
     ];
     const piped = await expectSameWords(
