@@ -76,7 +76,7 @@ function requireTrusted(path) {
 
 // The module table is one file that contains the built code of all modules.
 const moduleBundlePath = join(dist, 'modules.js');
-const notBuilt = `kafka-lab is not built yet. Build it: cd ${root} && npm run build`;
+const notBuilt = `kafka-lab is not built yet. Build it: cd ${root} && npm ci`;
 if (!fs.existsSync(moduleBundlePath)) fail(notBuilt);
 requireTrusted(moduleBundlePath);
 // The file stays open, so that an update does not change the modules of a running command.

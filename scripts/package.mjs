@@ -11,7 +11,7 @@ if (!(await stat(folder).catch(() => undefined))?.isDirectory()) {
   process.exit(1);
 }
 await import('./build.mjs');
-const { scripts, allowScripts, devEngines, ...manifest } = JSON.parse(await readFile('package.json', 'utf8'));
+const { scripts, allowScripts, ...manifest } = JSON.parse(await readFile('package.json', 'utf8'));
 const stage = await mkdtemp(join(tmpdir(), 'kafka-lab-package-'));
 try {
   for (const path of manifest.files) if (!path.startsWith('!')) await cp(path, join(stage, path), { recursive: true });

@@ -512,7 +512,7 @@ describe('the folders of src', () => {
     const nodeModule = /'(?:node:[a-z_/0-9]+|better-sqlite3|inquirer|\.[./\w]*\/(?:node|loader|repair)\/[/\w]+)'/;
     expect(files.filter((file) => isPortable(file) && nodeModule.test(file.text)).map(({ path }) => path)).toEqual([]);
     expect(offenders(isPortable, /(?<![.\w])process\.\w|\b(?:NodeJS|setImmediate|__dirname|__filename)\b/)).toEqual([]);
-    expect(offenders((file) => isPortable(file) && file.path !== 'base/bytes.ts', /\bBuffer\b/)).toEqual([]);
+    expect(offenders(isPortable, /\bBuffer\b/)).toEqual([]);
   });
 
   test('only host opens sockets, files and programs, so that no code can go around a box', () => {

@@ -66,8 +66,8 @@ test('a camelCase name in backticks exists in the code, so that a rename leaves 
 });
 
 test('Korean texts use one term for one thing', () => {
-  // These files have what users may type, and what pipes keep.
-  const withVariants = /(?:synonyms\.yaml|(?:queries|promptWords|answerWords|released)\.ts)$/;
+  // These files have what users may type.
+  const withVariants = /(?:synonyms\.yaml|(?:queries|promptWords|answerWords)\.ts)$/;
   const paths = [
     'README.ko.md',
     ...filesIn('docs', /\.md$/),
@@ -76,6 +76,6 @@ test('Korean texts use one term for one thing', () => {
   ];
   const found = findings(paths, koreanVariants);
   const isAllowed = (finding: string) => withVariants.test(finding.split(':')[0]!);
-  expect(found.filter(isAllowed)).toContainEqual(expect.stringContaining('진행자 - write: 강사'));
+  expect(found.filter(isAllowed)).toContainEqual(expect.stringContaining('카프카 - write: Kafka'));
   expect(found.filter((finding) => !isAllowed(finding))).toEqual([]);
 });

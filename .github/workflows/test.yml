@@ -49,8 +49,6 @@ jobs:
       # The shell "powershell" is Windows PowerShell 5. Each command has its own step, because both shells report only
       # the exit code of a step's last command.
       - shell: powershell
-        run: npm ci
-      - shell: powershell
         run: npm start
       - shell: cmd
         run: npm start

@@ -11,6 +11,7 @@ const buildSources = ['bin', 'fixtures/logs', 'package-lock.json', 'package.json
 const generatedSource = join('src', 'sim', 'nodeLogs', 'passages.ts');
 
 const receiptPath = 'node_modules/.cache/kafka-lab/dist.txt';
+const installationPath = 'node_modules/.cache/kafka-lab/installed.txt';
 
 /** The files at or below a path, without hidden ones. @param {string} project @param {string} path @returns {string[]} */
 export function filesAt(project, path) {
@@ -29,6 +30,23 @@ export function fingerprintOf(project, paths) {
     if (path !== generatedSource) hash.update(`\0${path}\0`).update(readFileSync(join(project, path)));
   }
   return hash.digest('hex');
+}
+
+/** Some libraries bring a binary for one system. @param {string} project */
+const installationOf = (project) =>
+  [fingerprintOf(project, ['package-lock.json']), process.platform, process.arch].join(' ');
+
+/** Call it when npm has installed the libraries. @param {string} project */
+export function noteInstallation(project) {
+  const path = join(project, installationPath);
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, installationOf(project));
+}
+
+/** Whether node_modules has the libraries of the present lockfile. @param {string} project */
+export function isInstalled(project) {
+  const path = join(project, installationPath);
+  return existsSync(path) && readFileSync(path, 'utf8') === installationOf(project);
 }
 
 /** Call it before a build, and its result after it. An edit in between leaves dist outdated. @param {string} project */

@@ -25,9 +25,9 @@ function fixtureTexts() {
     });
 }
 
-/** The page for real clusters in each language. The course shows it without a network. */
-function realClusterTexts() {
-  const names = readdirSync(join(projectFolder, 'docs/guide')).filter((name) => name.startsWith('real-cluster.'));
+/** A guide in each language. The course and the help show it without a network. @param {string} guide */
+function guideTexts(guide) {
+  const names = readdirSync(join(projectFolder, 'docs/guide')).filter((name) => name.startsWith(`${guide}.`));
   return Object.fromEntries(names.sort().map((name) => [`docs/guide/${name}`, read(`docs/guide/${name}`).toString()]));
 }
 
@@ -55,7 +55,7 @@ export async function buildParts() {
   const { name, version } = JSON.parse(read('package.json').toString());
   const folders = [
     ...fixtureTexts().map(({ folder, texts }) => ({ name: folder.replace('/', '-'), texts })),
-    { name: 'real-cluster', texts: realClusterTexts() },
+    ...['real-cluster', 'faq'].map((name) => ({ name, texts: guideTexts(name) })),
     { name: 'film', texts: { 'dist/page.js': film.script, 'dist/page.css': film.styles } },
     { name: 'manifest', texts: { 'package.json': JSON.stringify({ name, version }) } },
   ];

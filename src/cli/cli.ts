@@ -16,9 +16,10 @@ import { hintAtCourseElsewhere } from '../features/course/learn/workElsewhere';
 import { refusedIdsHint, type TypedCommand } from '../features/operations/nodes/refusedIds';
 import type { Reporter } from '../features/views/changes/reporter';
 import type { OwnHelp } from '../features/waysIn/completion/commandLine';
-import { fileSystem } from '../host/host';
+import { currentHost, fileSystem } from '../host/host';
 import { ShellEndedError } from '../host/interfaces/shell';
 import { join } from '../host/paths';
+import { currentCommand } from '../host/process/commandState';
 import { tools } from '../kafka/tools/registry';
 import { RefusedOperation } from '../sim/operations/operation';
 import { languageOption } from './arguments';
@@ -32,9 +33,10 @@ import { addEnvCommand } from './env';
 import { addEventsCommand } from './events';
 import { addExamCommand } from './exam';
 import { addExplainCommand } from './explain';
+import { addAnswers, answerWord } from './faq';
 import { addFaultCommand } from './fault';
 import { namesOf } from './fittedCall';
-import { frontDoorLines, mainToolLines } from './frontDoor';
+import { frontDoorLines, mainToolLines, shortHelpLines } from './frontDoor';
 import { commandSection, startHeading, translatedHelp } from './help';
 import { addInitCommand } from './init';
 import { addLabCommand } from './lab';
@@ -55,9 +57,9 @@ import { addResetCommand } from './reset';
 import { addServeCommand } from './serve';
 import { addOpenCommand, addShareCommand } from './share';
 import { addShellCommand } from './shell';
-import { shortHelpLines } from './shortHelp';
 import { addSnapshotCommand } from './snapshot';
 import { addStatusCommand } from './status';
+import { subcommand } from './suggestions';
 import { addTimelineCommand } from './timeline';
 import { addToleranceCommand } from './tolerance';
 import { addTourCommand } from './tour';
@@ -168,10 +170,17 @@ const nextSteps: readonly Phrase[] = [
   ['Help for a command: kafka-lab help COMMAND    Version: kafka-lab --version'],
 ];
 
+/** The page and a test have no folder that the user could open. */
+function manualPath({ packageFolder }: CliContext): string {
+  return currentHost().isInstalled && !currentCommand().isInner
+    ? join(packageFolder, 'docs', 'README.md')
+    : 'docs/README.md';
+}
+
 /** Only `--all` gives the whole help, whose beginning would scroll away. */
 function addMainHelp(program: Command, context: CliContext): void {
   if (!context.argv.includes('--all')) {
-    program.helpInformation = () => shortHelpLines(program, userTranslator(context), context.columns).join('\n');
+    program.helpInformation = () => shortHelpLines(userTranslator(context), manualPath(context)).join('\n');
     return;
   }
   program
@@ -236,6 +245,21 @@ export function helpOfAllCommands(context: CliContext): OwnHelp {
   return (names) => cliHelp(addCommands(emptyProgram(), context, names[0]), names, context);
 }
 
+/** `kafka-lab help`, also for a word that is no command. */
+async function printHelp(program: Command, context: CliContext, words: readonly string[]): Promise<void> {
+  const [word, ...others] = words.filter((each, at) => !each.startsWith('-') && words[at - 1] !== '--lang');
+  const language = /--lang[= ](\w+)/.exec(words.join(' '))?.[1];
+  if (language !== undefined) context.chosenLanguage = language;
+  if (word !== undefined && !subcommand(program, word)) return answerWord(context, word);
+  try {
+    await program.parseAsync([...words, '--help'], { from: 'user' });
+  } catch (error) {
+    // Commander throws after it has printed the help.
+    if (!(error instanceof CommanderError) || error.exitCode !== 0) throw error;
+  }
+  return word === undefined || others.length > 0 ? undefined : addAnswers(context, word);
+}
+
 const usageExitCode = 2;
 
 /**
@@ -296,7 +320,8 @@ export async function cli(context: CliContext): Promise<number> {
   addLanguageOption(program, context);
   try {
     if (first === '--version') context.out(versionText(context));
-    else await program.parseAsync(first === 'help' ? [...rest, '--help'] : [...argv], { from: 'user' });
+    else if (first === 'help') await printHelp(program, context, rest);
+    else await program.parseAsync([...argv], { from: 'user' });
     await report?.(/* hasSucceeded */ true);
     return 0;
   } catch (error) {

@@ -35,8 +35,7 @@ export function mainToolLines(translate: Translator): readonly string[] {
   ];
 }
 
-/** What `kafka-lab` prints without arguments. It fits a terminal of 80 × 24, also with the learner's place. */
-export function frontDoorLines(translate: Translator): readonly string[] {
+function mainCommandLines(translate: Translator): readonly string[] {
   return [
     translate(['Learn how Kafka keeps data safe, on a simulated cluster.']),
     '',
@@ -45,6 +44,25 @@ export function frontDoorLines(translate: Translator): readonly string[] {
     ...section(['Your own cluster:'], clusterRows, translate),
     '',
     ...mainToolLines(translate),
-    translate(['All commands: kafka-lab --help    One command: kafka-lab help COMMAND']),
+  ];
+}
+
+/** What `kafka-lab` prints without arguments. It fits a terminal of 80 × 24, also with the learner's place. */
+export function frontDoorLines(translate: Translator): readonly string[] {
+  return [
+    ...mainCommandLines(translate),
+    translate(['All commands: kafka-lab help --all    One command: kafka-lab help COMMAND']),
+  ];
+}
+
+/** `kafka-lab --help`. It fits 80 × 24. */
+export function shortHelpLines(translate: Translator, manualPath: string): readonly string[] {
+  return [
+    ...mainCommandLines(translate),
+    translate(['All commands: kafka-lab help --all    One command: kafka-lab help COMMAND']),
+    translate(['Common questions: kafka-lab help faq    Version: kafka-lab --version']),
+    translate(['The report after each change: KAFKA_LAB_REPORT=never, or =always for a log']),
+    translate(['For Korean, add --lang ko to a command of kafka-lab, or set LANG=ko_KR.UTF-8']),
+    translate(['The manual: {0}', manualPath]),
   ];
 }

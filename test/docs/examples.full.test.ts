@@ -25,10 +25,13 @@ const otherLanguages = {
   'docs/guide/real-cluster.ko.md': 'sh', // the same commands
   'docs/guide/docker.md': 'sh', // this file
   'docs/guide/testing.md': 'bash', // this file
+  'docs/guide/testing.ko.md': 'bash', // the same code
+  'docs/guide/scripts.md': 'sh', // shellTests.test.ts
+  'docs/guide/scripts.ko.md': 'sh', // the same code
   'docs/guide/clients.md': 'js', // this file
 };
 
-test.each(guide)('%s begins with an example', (page) => {
+test.each(guide.filter((page) => !page.includes('/faq.')))('%s begins with an example', (page) => {
   const first = tokensOf(page).find(({ type, depth }) => type === 'code' || depth === 2);
   expect(first.lang).toBe(otherLanguages[page] ?? 'console');
 });

@@ -27,7 +27,8 @@ unpack() {
 npx() { node_modules/.bin/"$@" ${vitestTimeouts}; }
 npm() {
   case "$*" in
-    ci | test | start) ;;
+    ci | test) ;;
+    start) eval "$(bin/kafka-lab.cjs env)"; mkdir ~/playground; cd ~/playground ;;
     'init --yes') echo '{}' > package.json ;;
     'run package '*) touch "$3/${name}-${version}.tgz" ;;
     'install --global --prefix '*)
@@ -67,10 +68,7 @@ test('the README works from top to bottom', () => {
   expect(output).toContain('Successfully completed leader election (UNCLEAN) for partitions orders-0');
   // Only the script has a profile with the ELR.
   expect(output.match(/Leader: \d(?=.*\tElr)/g)).toEqual(['Leader: 1', 'Leader: 2']);
-  const snapshot = readFileSync(
-    join(sandbox.folder, 'readme/first-cluster/__snapshots__/failover.test.mjs.snap'),
-    'utf8',
-  );
+  const snapshot = readFileSync(join(sandbox.folder, 'readme/first-test/__snapshots__/failover.test.mjs.snap'), 'utf8');
   expect(snapshot).toContain('Leader: 2\tReplicas: 1,2,3\tIsr: 2,3');
 });
 

@@ -15,20 +15,23 @@ const { scripts } = JSON.parse(read('package.json'));
 test.each(['README.md', 'README.ko.md'])('the first 30 lines of %s start the project and show a failover', (page) => {
   const firstScreen = read(page).split('\n').slice(0, 30);
   expect(firstScreen.join('\n')).toMatch(
-    /failover\.(?:ko\.)?png.*Node 20.*--global.*broker stop 1.*--describe.*Leader: 2/s,
+    /failover\.(?:ko\.)?png.*Node.*npm start.*broker stop 1.*--describe.*Leader: 2/s,
   );
   expect(firstScreen.join('\n')).not.toMatch(/elr|kraft/i);
   const tour = page === 'README.md' ? 'npm start' : 'npm start -- --lang ko';
-  expect(firstScreen).toEqual(expect.arrayContaining(['    npm ci', `    ${tour}`, '    npm test']));
+  expect(firstScreen).toEqual(expect.arrayContaining([`    ${tour}`, '    npm test']));
   expect(Object.keys(scripts)).toEqual(expect.arrayContaining(['start', 'test']));
 });
 
-test.each(['README.md', 'README.ko.md'])('%s shows typing, a lab, a script and a test before tolerance', (page) => {
-  const [beforeTolerance] = read(page).match(/^.*?kafka-lab tolerance/s);
-  expect(beforeTolerance).toMatch(
-    /(?:is a tour|둘러보기).*Leader: none.*1 lost.*none of these lost.*kafka-lab learn.*env --clock.*toMatchSnapshot/s,
-  );
-});
+test.each(['README.md', 'README.ko.md'])(
+  '%s shows the three uses, the course and the installation before tolerance',
+  (page) => {
+    const [beforeTolerance] = read(page).match(/^.*?kafka-lab tolerance/s);
+    expect(beforeTolerance).toMatch(
+      /npm start.*Leader: none.*1 lost.*none of these lost.*env --clock.*toMatchSnapshot.*kafka-lab learn.*--global/s,
+    );
+  },
+);
 
 testConsoleBlocks(sandbox, ['README.md']);
 

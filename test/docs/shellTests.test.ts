@@ -7,7 +7,7 @@ import type { Answer } from '../process/sandbox';
 import { tokensOf } from './pageExamples';
 
 const blocksIn = (wanted: string): string[] =>
-  tokensOf('docs/guide/testing.md')
+  tokensOf('docs/guide/scripts.md')
     .filter(({ lang }) => lang === wanted)
     .map(({ text }) => `${text}\n`);
 
@@ -17,19 +17,34 @@ function runWith(files: Readonly<Record<string, string>>, line: string): Answer 
   return sandbox.shell(`hash kafka-lab; ${line}`, { TZ: 'America/Lima', TMPDIR: sandbox.folder });
 }
 
-test('the snapshot test of docs/guide/testing.md passes', () => {
-  const [script, line] = blocksIn('sh');
+test('the plain script of docs/guide/scripts.md sees the failover', () => {
+  const answer = runWith({ 'crash.sh': blocksIn('sh')[0]! }, 'kafka-lab shell crash.sh');
+  expect(answer).toEqual({ stdout: 'Created topic pay.\nBroker 2 has taken over.\n', stderr: '', exitCode: 0 });
+});
+
+test('the lab of docs/guide/scripts.md passes lint', () => {
+  const answer = runWith({ 'crash.md': blocksIn('markdown')[0]! }, 'kafka-lab lab lint crash.md --yes --strict');
+  expect(answer).toEqual({ stdout: 'ok crash.md\n', stderr: '', exitCode: 0 });
+});
+
+test.each(['scripts', 'testing', 'faq'])('the Korean guide %s has the same code', (name) => {
+  const codeIn = (page) => tokensOf(`docs/guide/${page}`).flatMap(({ type, text }) => (type === 'code' ? [text] : []));
+  expect(codeIn(`${name}.ko.md`)).toEqual(codeIn(`${name}.md`));
+});
+
+test('the snapshot test of docs/guide/scripts.md passes', () => {
+  const [, script, line] = blocksIn('sh');
   const files = { 'failover.sh': script!, 'failover.golden': blocksIn('text')[0]! };
   expect(runWith(files, line!)).toEqual({ stdout: '', stderr: '', exitCode: 0 });
 });
 
-test.runIf(hasBats)('the bats file of docs/guide/testing.md passes', () => {
+test.runIf(hasBats)('the bats file of docs/guide/scripts.md passes', () => {
   const answer = runWith({ 'failover.bats': blocksIn('bats')[0]! }, 'bats failover.bats');
   expect(answer).toEqual({ stdout: expect.stringMatching(/^1\.\.1\nok 1 /), stderr: '', exitCode: 0 });
 });
 
-test('the stand-in of docs/guide/testing.md stops a broker', () => {
+test('the stand-in of docs/guide/scripts.md stops a broker', () => {
   const calls = "stand-ins/ssh kafka2 sudo systemctl stop kafka; kafka-lab assert 'broker 2 stopped'";
-  const answer = runWith({}, `kafka-lab init --seed 7 --quiet; ${blocksIn('sh')[2]}${calls}`);
+  const answer = runWith({}, `kafka-lab init --seed 7 --quiet; ${blocksIn('sh')[3]}${calls}`);
   expect(answer).toMatchObject({ stderr: '', exitCode: 0 });
 });

@@ -126,7 +126,7 @@ function packageFrom(node) {
     const computer = new Computer(work, options);
     const clone = join(computer.folder, 'clone');
     computer.run(`git clone --quiet ${repository} ${clone}`);
-    assert.match(computer.run('npm ci && npm start -- --no-wait', clone), /Your turn/);
+    assert.match(computer.run('npm start', clone), /Your turn/);
     const file = computer.run('npm run --silent package', clone).trim();
     assert.equal(computer.run('git status --porcelain', clone), '');
     checkCompilations(computer, options);

@@ -69,13 +69,12 @@ for (const [name, locale] of [
   ['failover.png', 'C.UTF-8'],
   ['failover.ko.png', 'ko_KR.UTF-8'],
 ]) {
-  run('kafka-lab init --seed 7 --force');
+  run('kafka-lab init --profile 2.8-zk --seed 7 --force');
   await openTerminal(80, 24, `LC_ALL= LANG=${locale}`);
   await type('kafka-topics --bootstrap-server localhost:9092 --create --topic orders \\');
   await type('  --replica-assignment 1:2:3');
-  await type('kafka-lab produce orders paid shipped');
-  await type('kafka-lab broker kill 1');
-  await type('kafka-lab clock advance 9s');
+  await type('kafka-lab produce orders paid');
+  await type('kafka-lab broker stop 1');
   await photographTerminal(name, ['0.0']);
 }
 await browser.close();

@@ -303,7 +303,7 @@ describe('code is not run', () => {
 
   test('if it is missing, and one line tells how to build it', () => {
     rmSync(join(installed, 'dist'), { recursive: true });
-    expectRefusal(launch(), /not built.*npm run build/);
+    expectRefusal(launch(), /not built.*npm ci/);
   });
 });
 

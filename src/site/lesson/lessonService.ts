@@ -5,6 +5,7 @@ import type { Message, Phrase } from '../../base/text/phrase';
 import type { ByActivity } from '../../features/common/activity/activity';
 import { activityIn } from '../../features/common/activity/current';
 import type { CliContext } from '../../features/common/command/context';
+import { guidePage, withoutLinks } from '../../features/common/command/printing/guidePage';
 import {
   currentCatalog,
   type ListedDrill,
@@ -21,7 +22,6 @@ import { loadSitting, type Sitting } from '../../features/course/exams/sitting';
 import { type CourseLab, courseLabs, ownLabsFolder, startCommand } from '../../features/course/labs/catalog/course';
 import { withLabProgress } from '../../features/course/labs/catalog/listedLab';
 import { coursePlan, type Offer, progressSentences } from '../../features/course/learn/coursePlan';
-import { realClusterPage, withoutLinks } from '../../features/course/learn/realClusterPage';
 import { summaryOf } from '../../features/course/learn/summary';
 import { activeAttempt } from '../../features/waysIn/shell/promptSteps';
 import { fileSystem } from '../../host/host';
@@ -147,7 +147,9 @@ export class LessonService {
   }
 
   realClusterPage(place: Place, language: string): Promise<Result<RichText, Phrase>> {
-    return asCommand(place, ({ packageFolder }) => richText(withoutLinks(realClusterPage(packageFolder, language))));
+    return asCommand(place, ({ packageFolder }) =>
+      richText(withoutLinks(guidePage(packageFolder, 'real-cluster', language))),
+    );
   }
 
   drills(place: Place, language: string): Promise<Result<readonly ListedDrill[], Phrase>> {

@@ -80,7 +80,6 @@ export const fileSentences = {
     '{0} 접속은 다음 명령이 실행 중일 때만 됩니다: kafka-lab serve &',
   'Tab completes. Leave with exit or Ctrl-D.': 'Tab은 자동 완성, exit이나 Ctrl-D는 종료.',
   'Short words: {0}': '짧은 명령: {0} (힌트, 다음, 종료처럼 한글로 입력해도 됩니다)',
-  'Start here: {0}': '여기서 시작하세요: {0}',
   drill: '훈련',
   'no cluster yet': '클러스터 없음',
   'A drill has no steps. After the repair: kafka-lab drill finish':

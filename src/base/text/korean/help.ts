@@ -26,12 +26,8 @@ export const helpSentences = {
   'create topics, and show their leaders: --describe': '토픽을 만들고 리더를 조회합니다: --describe',
   'change settings: --alter': '설정을 바꿉니다: --alter',
   'run a preferred or an unclean election': '선호 리더 선출이나 언클린 선출을 실행합니다',
-  'All commands: kafka-lab --help    One command: kafka-lab help COMMAND':
-    '전체 명령: kafka-lab --help    명령별 도움말: kafka-lab help 명령',
-  'begin the course, or go on with it': '학습 과정을 시작하거나 이어서 합니다',
-  "All commands with descriptions, and all of Kafka's tools: kafka-lab help --all":
-    '전체 명령 설명과 Kafka 도구 목록: kafka-lab help --all',
-  'Main commands:': '주요 명령:',
+  'All commands: kafka-lab help --all    One command: kafka-lab help COMMAND':
+    '전체 명령: kafka-lab help --all    명령별 도움말: kafka-lab help 명령',
   'Learning:': '배우기:',
   'Set-up:': '준비와 정리:',
   'Going back:': '되돌리기:',
@@ -197,4 +193,13 @@ export const helpSentences = {
   'For Korean, add --lang ko to a command of kafka-lab, or set LANG=ko_KR.UTF-8':
     '언어 선택: kafka-lab 명령에 --lang ko 또는 --lang en을 붙이세요',
   'also show the hidden commands, the sample output and its explanation': '숨겨진 명령, 예시 출력과 그 설명도 표시',
+  "{0} is one of Kafka's tools, and has its own help: {0} --help":
+    '{0}{은/는} Kafka 도구이며 자체 도움말이 있습니다: {0} --help',
+  "unknown word '{0}'. Try kafka-lab help faq, or for a term of Kafka: kafka-lab explain":
+    "'{0}'에 관한 도움말이 없습니다. 자주 묻는 질문: kafka-lab help faq, Kafka 용어: kafka-lab explain",
+  'Common questions: kafka-lab help faq    Version: kafka-lab --version':
+    '자주 묻는 질문: kafka-lab help faq    버전: kafka-lab --version',
+  'The manual: {0}': '매뉴얼: {0}',
+  'Watch a lesson: kafka-lab tour    Take the course: kafka-lab learn':
+    '둘러보기: kafka-lab tour    학습 과정: kafka-lab learn',
 } as const;

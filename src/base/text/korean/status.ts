@@ -104,7 +104,7 @@ export const statusSentences = {
   '(more: --all)': '(더 보기: --all)',
   Partitions: '파티션 수',
   Offline: '오프라인',
-  'Under min ISR': '최소 ISR 미달',
+  'Under min ISR': 'min ISR 미달',
   'Lost records': '유실된 레코드',
   'Under-replicated': '복제 부족',
   'Not led by the preferred leader': '선호 리더 아님',

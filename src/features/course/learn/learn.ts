@@ -13,6 +13,7 @@ import { type CliContext, CliExit, CliRefusal } from '../../common/command/conte
 import { phraseInLesson } from '../../common/command/hints/labAdvice';
 import { canOfferShell, coursePrompt } from '../../common/command/hints/shellOffer';
 import { localized, userLanguage, userTranslator } from '../../common/command/language';
+import { guidePage } from '../../common/command/printing/guidePage';
 import { type FormatOption, printWrapped } from '../../common/command/printing/output';
 import { pathCommand } from '../../common/commandsOnPath/env';
 import { areOwnCommandsOnPath } from '../../common/commandsOnPath/realTools';
@@ -22,7 +23,6 @@ import { CourseGuide, courseLanguage, inCourseLanguage, planOf, progressLine } f
 import { learnerHome, storeChoices, storedChoices, workTimeIn } from './learnerHome';
 import { chooseFromCourse } from './menu';
 import { showText } from './reading';
-import { realClusterPage } from './realClusterPage';
 import { summaryOf } from './summary';
 import { courseElsewhere } from './workElsewhere';
 
@@ -49,7 +49,7 @@ export async function learn(
     storeChoices(context, { language: context.chosenLanguage });
   const inHome: CliContext = Object.create(context, { home: { value: homeInUse(home) } });
   context.chosenLanguage = courseLanguage(inHome);
-  if (realCluster) return showText(context, realClusterPage(context.packageFolder, userLanguage(context)));
+  if (realCluster) return showText(context, guidePage(context.packageFolder, 'real-cluster', userLanguage(context)));
   if (summary) return showText(context, summaryOf(planOf(inHome), userTranslator(context)));
   if (!isHomeGiven) adopt(context, home);
   warnOfDamagedFiles(inHome);

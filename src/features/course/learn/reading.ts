@@ -3,9 +3,9 @@ import { loadPaint } from '../../../base/text/paint';
 import { currentHost } from '../../../host/host';
 import type { CliContext } from '../../common/command/context';
 import { userTranslator } from '../../common/command/language';
+import { withoutLinks } from '../../common/command/printing/guidePage';
 import { heightOf, showPages } from '../labs/commands/pages';
 import { markdownBlocksOf } from '../labs/format/markdown';
-import { withoutLinks } from './realClusterPage';
 
 /** Wider prose is hard to read. */
 const maxColumns = 100;

@@ -9,7 +9,6 @@ import { menuKeys, runPrompt } from '../../common/command/printing/ask';
 export interface InitAnswers {
   readonly profile: ProfileId;
   readonly brokers: number;
-  readonly clock: 'live' | 'manual';
 }
 
 /** Asks on the terminal which cluster to make. @throws CliRefusal if the user cancels the questions */
@@ -36,22 +35,10 @@ export async function askForCluster(context: CliContext): Promise<InitAnswers> {
         validate: (text: string) =>
           /^[1-9]\d{0,2}$/.test(text) || translate(['Write a whole number from {0} to {1}.', 1, 999]),
       },
-      {
-        type: 'select',
-        keysHelp: translate(menuKeys),
-        name: 'clock',
-        message: translate(['Which clock?']),
-        default: 'live',
-        choices: [
-          { value: 'live', name: translate(['live: follows the wall clock']) },
-          { value: 'manual', name: translate(['manual: moves only when a command moves it']) },
-        ],
-      },
     ]);
     return {
       profile: answers.profile as ProfileId,
       brokers: Number(answers.brokers),
-      clock: answers.clock as InitAnswers['clock'],
     };
   });
 }

@@ -55,7 +55,7 @@ interface Run {
   readonly hasOtherActed: boolean;
 }
 
-/** @param needsReport if not, only a loss is told */
+/** @param needsReport if not, it reports only a loss */
 function stateReporter(
   command: ReportedCommand,
   followsTool: boolean,

@@ -38,7 +38,7 @@ export async function runShell(context: CliContext, ownHelp: OwnHelp): Promise<v
     context,
     elsewhere
       ? ['This prompt stays in its folder until you leave it. {0}', elsewhere]
-      : ['Start here: {0}', 'kafka-lab learn'],
+      : ['Watch a lesson: kafka-lab tour    Take the course: kafka-lab learn'],
   );
   return runPrompt(context, ownHelp, {});
 }

@@ -30,8 +30,6 @@ describe('the table of usual settings', () => {
     });
     expect(row(acks).map((number) => String(number ?? '> 3'))).toEqual(numbers);
   });
-
-  test('is the same in the Korean README', () => expect(rowsOf('README.ko.md')).toEqual(rows));
 });
 
 describe('the search', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { koreanPromptWords, withEnglishPromptWord } from '../../../../src/base/text/korean/promptWords';
 import { translatorFor } from '../../../../src/base/text/language';
-import { english, inPlainWords } from '../../../../src/base/text/phrase';
+import { english } from '../../../../src/base/text/phrase';
 import { shortWords } from '../../../../src/features/common/activity/activity';
 import { eventAspect, eventMatchers } from '../../../../src/features/common/checks/eventAspects';
 import { Sandbox } from '../../../process/sandbox';
@@ -47,7 +47,7 @@ describe('a check of an event', () => {
     );
     const quotesName = (text: string) => /"|event|이벤트/.test(text);
     expect(phrases.map(english).every(quotesName)).toBe(true);
-    expect(phrases.map(inPlainWords).map(translatorFor(language)).filter(quotesName)).toEqual([]);
+    expect(phrases.map(translatorFor(language)).filter(quotesName)).toEqual([]);
   });
 
   test('agrees with its mark', async () => {
@@ -59,7 +59,7 @@ describe('a check of an event', () => {
     );
     expect(await shell.type('check')).toMatch(/✗ Not reached: No partition .*\n.*\n✓ All records are kept/);
     const passed = eventAspect.someOrNoneMessage({ name: 'outage', subjectName: '' }, 0, true);
-    expect(english(inPlainWords(passed))).toBe('no partition has been without a leader');
+    expect(english(passed)).toBe('no partition has been without a leader');
   });
 });
 

@@ -1,0 +1,14 @@
+import { fileSystem } from '../../../../host/host';
+import { join } from '../../../../host/paths';
+
+/** The Markdown of a page in docs/guide, in a language or else in English. */
+export function guidePage(packageFolder: string, name: 'real-cluster' | 'faq', language: string): string {
+  const pathOf = (ending: string): string => join(packageFolder, 'docs', 'guide', name + ending);
+  const translation = pathOf(`.${language}.md`);
+  return fileSystem().readText(fileSystem().exists(translation) ? translation : pathOf('.md'));
+}
+
+/** Neither a terminal nor the guide can follow a link within the docs. */
+export function withoutLinks(markdown: string): string {
+  return markdown.replaceAll(/\[([^\]]+)\]\((?:#|[\w./-]+\.md)[^)\s]*\)/g, '$1');
+}
