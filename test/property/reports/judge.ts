@@ -79,7 +79,8 @@ const checks: Readonly<Record<string, Check>> = {
   [`${nodes} (?:has|have) stopped\\.(?: .*)?`]: processIs('stopped'),
   [`${nodes} (?:has|have) crashed\\.(?: .*)?`]: processIs('killed'),
   [`${nodes} (?:is|are) frozen\\.(?: .*)?`]: processIs('paused'),
-  [`${nodes} (?:(?:is|are) running again|(?:has|have) restarted)\\.`]: processIs('running'),
+  [`${nodes} (?:(?:is|are) running again|(?:has|have) restarted|(?:was|were) frozen for a while)\\.`]:
+    processIs('running'),
   [`${nodes} (?:has|have) joined the cluster\\.`]: nodesThat(({ state }) => ['alive', 'silent'].includes(state)),
   [`The sessions? of ${nodes} (?:has|have) ended\\.`]: nodesThat(({ state }) => !['alive', 'silent'].includes(state)),
   [`The cluster (?:has not noticed|cannot notice) the failure of ${nodes} (?:yet|now)\\.`]: nodesThat(
@@ -108,7 +109,7 @@ const checks: Readonly<Record<string, Check>> = {
     const listed = names!.split(', ');
     return from !== to && listed.every((name) => moved.includes(name)) && listed.length + Number(more) === moved.length;
   },
-  [`Meanwhile without a leader for .* s: ${some}\\.`]: passed(hasNoLeader),
+  [`Meanwhile offline for .* s: ${some}\\.`]: passed(hasNoLeader),
   [`Meanwhile refusing acks=all for .* s: ${some}\\.`]: passed(refuses),
   [`Meanwhile under-replicated for .* s: ${some}\\.`]: passed(lacksReplicas),
   [`With a new leader: ${some}\\.`]: ([text], before, after) =>

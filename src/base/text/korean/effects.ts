@@ -35,6 +35,8 @@ export const effectSentences = {
   '{0} are running again.': '{0}{이/가} 다시 실행 중입니다.',
   '{0} has restarted.': '{0}{이/가} 재시작됐습니다.',
   '{0} have restarted.': '{0}{이/가} 재시작됐습니다.',
+  '{0} was frozen for a while.': '{0}{이/가} 잠시 일시 정지됐었습니다.',
+  '{0} were frozen for a while.': '{0}{이/가} 잠시 일시 정지됐었습니다.',
   '{0} has joined the cluster.': '{0}{이/가} 클러스터에 합류했습니다.',
   '{0} have joined the cluster.': '{0}{이/가} 클러스터에 합류했습니다.',
   'Connect to {0}.': '접속할 주소: {0}',
@@ -73,7 +75,7 @@ export const effectSentences = {
     '선호 리더가 아직 {0}{을/를} 맡지 않았습니다. 선출하기: {1}',
 
   // What began and ended during a command.
-  'Meanwhile without a leader for {1}: {0}.': '도중에 {1} 동안 리더 없음: {0}',
+  'Meanwhile offline for {1}: {0}.': '도중에 {1} 동안 오프라인: {0}',
   'Meanwhile refusing acks=all for {1}: {0}.': '도중에 {1} 동안 acks=all 쓰기 거부: {0}',
   'Meanwhile under-replicated for {1}: {0}.': '도중에 {1} 동안 복제 부족: {0}',
   'up to {0}': '최대 {0}',

@@ -1,3 +1,4 @@
+import type { TopicPartition } from '../../../base/protocol/topicPartition';
 import type { Paint } from '../../../base/text/paint';
 import type { Phrase } from '../../../base/text/phrase';
 
@@ -8,6 +9,8 @@ export interface Finding {
   readonly tone?: Extract<keyof Paint, 'bad' | 'warning' | 'good' | 'faint'>;
   /** The text begins with a name, such as that of a topic, so its first letter stays as it is. */
   readonly beginsWithName?: boolean;
+  /** Set if the text is about this partition alone. */
+  readonly partition?: TopicPartition;
 }
 
 /** Joins sentences, and leaves out those that do not apply. */

@@ -47,8 +47,9 @@ function isWait(view: StoredCluster, offset: number): boolean {
 function findingOf(view: StoredCluster, { first: { subject, what }, count }: EventGroup): Finding {
   const event = verbatim(`${subject}: ${what}`);
   const text: Phrase = count === 1 ? event : ['{0} similar events, such as {1}', count, event];
-  const topic = view.topic(subject) ?? parsePartitionName(subject);
-  return { text: ['{0}.', text], beginsWithName: topic !== undefined };
+  const partition = parsePartitionName(subject);
+  const beginsWithName = partition !== undefined || view.topic(subject) !== undefined;
+  return { text: ['{0}.', text], beginsWithName, ...(partition && count === 1 && { partition }) };
 }
 
 const processesOf = ({ nodes }: ClusterState): string =>

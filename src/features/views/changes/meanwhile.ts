@@ -3,13 +3,14 @@ import type { Sentence } from '../../../base/text/korean/sentences';
 import { requiredIsrSize } from '../../../sim/log/replication';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../sim/model/topicNames';
+import type { Downtime } from './downtimes';
 import type { Finding } from './finding';
-import { oneOf, type PartitionState, partitionState, placementOf } from './partitionChanges';
-import { type ClusterState, hasContinued } from './states';
+import { oneOf, type PartitionState, partitionState, placementOf, type TopicState } from './partitionChanges';
+import type { ClusterState } from './states';
 
 /** The worst first. {0} are the partitions, and {1} is the longest time that one had the problem. */
 const troubles = [
-  { problem: 'hasNoLeader', sentence: 'Meanwhile without a leader for {1}: {0}.', tone: 'bad' },
+  { problem: 'hasNoLeader', sentence: 'Meanwhile offline for {1}: {0}.', tone: 'bad' },
   { problem: 'refusesWrites', sentence: 'Meanwhile refusing acks=all for {1}: {0}.', tone: 'bad' },
   { problem: 'isUnderReplicated', sentence: 'Meanwhile under-replicated for {1}: {0}.', tone: 'faint' },
 ] as const satisfies readonly { problem: keyof PartitionState; sentence: Sentence; tone: Finding['tone'] }[];
@@ -23,8 +24,8 @@ function troubleOf(state: PartitionState): number {
 /** The way of one partition through the command. */
 interface Course {
   readonly topic: string;
-  readonly name: string;
-  readonly firstTrouble: number;
+  readonly number: number;
+  readonly first: PartitionState;
   state: PartitionState;
   sinceMs: number;
   /** The worst trouble that has lasted for some time, and that time. */
@@ -32,11 +33,19 @@ interface Course {
   worstMs: number;
 }
 
-/** Problems that began and ended during the command, as in a restart. Only the history shows them. */
-export function meanwhileFindings(view: StoredCluster, before: ClusterState): readonly Finding[] {
-  if (!hasContinued(view, before)) return [];
-  const passed = coursesSince(view, before)
-    .filter(({ worst, firstTrouble, state }) => worst < firstTrouble && worst < troubleOf(state))
+/**
+ * Problems that began and ended during the command, as in a restart. Only the history shows them.
+ * @param downtimes a partition is offline also while a broker that is down stays its leader
+ */
+export function meanwhileFindings(
+  view: StoredCluster,
+  before: ClusterState,
+  downtimes: readonly Downtime[],
+): readonly Finding[] {
+  const troubleAt = (state: PartitionState, edge: 'fromMs' | 'untilMs'): number =>
+    downtimes.some((each) => each.brokerId === state.leader && !Number.isFinite(each[edge])) ? 0 : troubleOf(state);
+  const passed = coursesSince(view, before, downtimes)
+    .filter(({ worst, first, state }) => worst < troubleAt(first, 'fromMs') && worst < troubleAt(state, 'untilMs'))
     // Users have not created Kafka's own partitions, so these matter only if they fail.
     .filter(({ topic, worst }) => troubles[worst]!.tone === 'bad' || !isInternalTopic(topic))
     .sort((one, other) => Number(isInternalTopic(one.topic)) - Number(isInternalTopic(other.topic)));
@@ -47,46 +56,53 @@ export function meanwhileFindings(view: StoredCluster, before: ClusterState): re
     if (!first || (tone !== 'bad' && findings.length > 0)) continue;
     const longestMs = courses.reduce((longest, { worstMs }) => Math.max(longest, worstMs), 0);
     const time = durationPhrase(longestMs);
-    const which = oneOf(courses.length, first.name);
+    const which = oneOf(courses.length, `${first.topic}-${first.number}`);
     const hasOneTime = courses.every(({ worstMs }) => worstMs === longestMs);
     findings.push({ text: [sentence, which, hasOneTime ? time : ['up to {0}', time]], tone });
   }
   return findings;
 }
 
-function coursesSince(view: StoredCluster, before: ClusterState): readonly Course[] {
-  const topicNames = new Map(view.topics().map(({ topicId, name }) => [topicId, name]));
-  const outlines = new Map(before.topics.map((outline) => [outline.name, outline]));
-  const firstStates = new Map<string, readonly string[]>();
-  const courses = new Map<string, Course>();
+/** Those of the partitions that existed before the command, and still exist. */
+function coursesSince(view: StoredCluster, before: ClusterState, downtimes: readonly Downtime[]): readonly Course[] {
+  const topicIds = new Map(view.topics().map(({ name, topicId }) => [name, topicId]));
+  const byTopicId = new Map<string, readonly Course[]>();
+  for (const outline of before.topics) {
+    const topicId = topicIds.get(outline.name);
+    if (topicId !== undefined) byTopicId.set(topicId, firstCourses(outline));
+  }
   const records = view.past.records({ firstOffset: before.nextOffset, type: 'PartitionChangeRecord' });
   for (const { record, timeMs } of records) {
     if (record.type !== 'PartitionChangeRecord') continue;
-    const outline = outlines.get(topicNames.get(record.topicId) ?? '');
-    if (!outline) continue;
-    const topic = outline.name;
-    const name = `${topic}-${record.partitionId}`;
-    let course = courses.get(name);
-    if (!course) {
-      if (!firstStates.has(topic)) firstStates.set(topic, outline.states.split(';'));
-      const text = firstStates.get(topic)![record.partitionId];
-      // The command has added this partition.
-      if (text === undefined) continue;
-      const state = partitionState(placementOf(text), outline.minIsrs.get(text)!);
-      const firstTrouble = troubleOf(state);
-      course = { topic, name, firstTrouble, state, sinceMs: timeMs, worst: troubles.length, worstMs: 0 };
-      courses.set(name, course);
-    }
-    addTime(course, timeMs);
+    const course = byTopicId.get(record.topicId)?.[record.partitionId];
+    if (!course) continue;
+    addTime(course, timeMs, downtimes);
     const { leader = course.state.leader, replicas = course.state.replicas, isr = course.state.isr } = record;
-    course.state = partitionState({ leader, replicas, isr }, requiredIsrSize(view, topic, leader, replicas.length));
+    const minIsr = requiredIsrSize(view, course.topic, leader, replicas.length);
+    course.state = partitionState({ leader, replicas, isr }, minIsr);
   }
-  return [...courses.values()];
+  const courses = [...byTopicId.values()].flat();
+  for (const course of courses) addTime(course, view.nowMs, downtimes);
+  return courses;
+}
+
+function firstCourses({ name: topic, states, minIsrs }: TopicState): readonly Course[] {
+  const byText = new Map([...minIsrs].map(([text, minIsr]) => [text, partitionState(placementOf(text), minIsr)]));
+  return states.split(';').map((text, number) => {
+    const first = byText.get(text)!;
+    return { topic, number, first, state: first, sinceMs: 0, worst: troubles.length, worstMs: 0 };
+  });
 }
 
 /** Counts the time since the partition's last change. A state that has lasted no time has disturbed no client. */
-function addTime(course: Course, untilMs: number): void {
-  const [trouble, lastedMs] = [troubleOf(course.state), untilMs - course.sinceMs];
+function addTime(course: Course, untilMs: number, downtimes: readonly Downtime[]): void {
+  const { state, sinceMs } = course;
+  let downMs = 0;
+  for (const each of downtimes) {
+    if (each.brokerId === state.leader)
+      downMs += Math.max(0, Math.min(each.untilMs, untilMs) - Math.max(each.fromMs, sinceMs));
+  }
+  const [trouble, lastedMs] = downMs > 0 ? [0, downMs] : [troubleOf(state), untilMs - sinceMs];
   course.sinceMs = untilMs;
   if (lastedMs <= 0 || trouble > course.worst) return;
   course.worstMs = (trouble === course.worst ? course.worstMs : 0) + lastedMs;

@@ -8,6 +8,7 @@ import { isBroker, isConsideredAlive, servingBrokerIds } from '../../../sim/mode
 import type { ClusterView } from '../../../sim/model/turn';
 import { zooKeeperOutage } from '../../../sim/model/zooKeeperState';
 import { clientLocation } from '../../../storage/sessions/clientPlace';
+import type { Downtime } from './downtimes';
 import { type Finding, sentences } from './finding';
 import type { ClusterState } from './states';
 
@@ -23,6 +24,7 @@ const nodeChanges = {
   added: ['{0} is new.', '{0} are new.'],
   running: ['{0} is running again.', '{0} are running again.'],
   restarted: ['{0} has restarted.', '{0} have restarted.'],
+  resumed: ['{0} was frozen for a while.', '{0} were frozen for a while.'],
   joined: ['{0} has joined the cluster.', '{0} have joined the cluster.'],
 } as const satisfies Readonly<Record<string, readonly [Sentence, Sentence]>>;
 
@@ -30,10 +32,15 @@ type NodeChange = keyof typeof nodeChanges;
 
 const outages: readonly NodeChange[] = ['killed', 'paused', 'stopped'];
 
-function changeOf(before: ClusterNode | undefined, after: ClusterNode | undefined): NodeChange | undefined {
+function changeOf(
+  before: ClusterNode | undefined,
+  after: ClusterNode | undefined,
+  wasOnlyFrozen: boolean,
+): NodeChange | undefined {
   if (!before || !after) return after ? 'added' : 'removed';
   if (before.process !== after.process) return after.process;
-  if (after.process === 'running' && after.processSinceMs > before.processSinceMs) return 'restarted';
+  if (after.process === 'running' && after.processSinceMs > before.processSinceMs)
+    return wasOnlyFrozen ? 'resumed' : 'restarted';
   if (!isBroker(after) || isConsideredAlive(before) === isConsideredAlive(after)) return undefined;
   if (!isConsideredAlive(after)) return 'expired';
   // After an undo, a crashed broker has its session again.
@@ -51,13 +58,22 @@ export function nodesPhrase(nodes: readonly Pick<ClusterNode, 'id' | 'role'>[]):
 }
 
 /** The processes that have ended or begun, and the sessions that have. */
-export function nodeFindings(view: ClusterView, before: ClusterState, after: ClusterState): readonly Finding[] {
+export function nodeFindings(
+  view: ClusterView,
+  before: ClusterState,
+  after: ClusterState,
+  downtimes: readonly Downtime[],
+): readonly Finding[] {
+  const wasOnlyFrozen = (id: number): boolean => {
+    const own = downtimes.filter(({ brokerId }) => brokerId === id);
+    return own.length > 0 && own.every(({ isPause }) => isPause);
+  };
   const nodeIn = ({ nodes }: ClusterState, id: number) => nodes.find((node) => node.id === id);
   const all = [...after.nodes, ...before.nodes.filter(({ id }) => !nodeIn(after, id))];
   const findings: Finding[] = [];
   let hasNamedAddresses = false;
   for (const change of Object.keys(nodeChanges) as NodeChange[]) {
-    const nodes = all.filter(({ id }) => changeOf(nodeIn(before, id), nodeIn(after, id)) === change);
+    const nodes = all.filter(({ id }) => changeOf(nodeIn(before, id), nodeIn(after, id), wasOnlyFrozen(id)) === change);
     if (nodes.length === 0) continue;
     const [forOne, forSeveral] = nodeChanges[change];
     const namesAddresses: boolean = !hasNamedAddresses && outages.includes(change) && nodes.some(isBroker);

@@ -1,5 +1,5 @@
 import type { Phrase } from '../../../base/text/phrase';
-import { noLeader, type Partition } from '../../../sim/model/cluster';
+import { noLeader } from '../../../sim/model/cluster';
 import type { ClusterView } from '../../../sim/model/turn';
 import { confirmsWrites } from '../../common/obstacles/blockedWrites';
 import { type Finding, sentences } from './finding';
@@ -21,11 +21,6 @@ import {
   troubleOf,
 } from './partitionChanges';
 
-export interface PartitionFinding extends Finding {
-  /** Set if the text is about this partition alone. */
-  readonly partition?: Partition;
-}
-
 function hasEnded(groups: readonly PartitionGroup[], problem: Problem): boolean {
   return groups.some(({ before }) => before[problem]) && having(groups, problem).length === 0;
 }
@@ -35,7 +30,7 @@ export function partitionFindings(
   view: ClusterView,
   changes: PartitionChanges,
   tellLeaders: LeaderTeller = leaderList,
-): readonly PartitionFinding[] {
+): readonly Finding[] {
   const { ofUsers, internal } = changes;
   const changed = ofUsers.filter(hasChanged);
   const isAllInSync = hasEnded([...ofUsers, ...internal], 'isUnderReplicated');
@@ -64,7 +59,7 @@ function namedFindings(
   view: ClusterView,
   group: PartitionGroup,
   { isAllInSync, isAlone }: { readonly isAllInSync: boolean; readonly isAlone: boolean },
-): readonly PartitionFinding[] {
+): readonly Finding[] {
   const { topic, before, after } = group;
   // If the leader of a single partition has failed, the report has named that broker already.
   const namesOldLeader = before.leader !== noLeader && (!isAlone || after.isr.includes(before.leader));
@@ -73,7 +68,7 @@ function namedFindings(
     : ['broker {0} leads now.', after.leader];
   const tellsIsr =
     after.refusesWrites || (!isAllInSync && after.replicas.length > 1 && (hasNewIsr(group) || after.isUnderReplicated));
-  const findings: PartitionFinding[] = [];
+  const findings: Finding[] = [];
   for (const number of group.numbers) {
     const name = `${topic}-${number}`;
     const partition = view.partition(view.topic(topic)!, number)!;

@@ -3,6 +3,7 @@ import { offeredChange } from '../../../base/text/phrase';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { partitionAtRisk } from '../../common/command/cluster/lossRisk';
 import { lossWarning } from '../../common/command/hints/lossWarning';
+import { downtimesSince } from './downtimes';
 import { type Drawing, drawings } from './drawings';
 import type { Finding } from './finding';
 import { clockFindings, eventFindings } from './happenings';
@@ -11,11 +12,11 @@ import { isRepair, leftoverFindings } from './leftovers';
 import { meanwhileFindings } from './meanwhile';
 import { controllerFindings, nodeFindings } from './nodes';
 import { isCounted, partitionChanges } from './partitionChanges';
-import { type PartitionFinding, partitionFindings } from './partitions';
+import { partitionFindings } from './partitions';
 import { pendingFindings } from './pending';
 import { findingLines, type ReportCanvas, reportSize } from './reportCanvas';
 import { settingFindings } from './settings';
-import type { ClusterState } from './states';
+import { type ClusterState, hasContinued } from './states';
 
 /** Two states of a cluster, and the findings about the records that were lost between them. */
 interface Difference {
@@ -25,9 +26,9 @@ interface Difference {
 }
 
 /** Findings that stay or go together. */
-type Block = readonly PartitionFinding[];
+type Block = readonly Finding[];
 
-const single = (findings: readonly PartitionFinding[]): readonly Block[] => findings.map((each) => [each]);
+const single = (findings: readonly Finding[]): readonly Block[] => findings.map((each) => [each]);
 const isBad = ([finding]: Block): boolean => finding?.tone === 'bad';
 
 const moreFinding: Finding = { text: ['More has changed: {0}', 'kafka-lab events'], tone: 'faint' };
@@ -45,11 +46,15 @@ export function reportLines(view: StoredCluster, difference: Difference, canvas:
   const changes = partitionChanges(before.topics, hasSamePartitions && !showsLeftovers ? [] : after.topics);
 
   const losses = single(difference.losses);
-  const nodes = single(nodeFindings(view, before, after));
+  const isContinued = hasContinued(view, before);
+  const downtimes = isContinued ? downtimesSince(view, before) : [];
+  const nodes = single(nodeFindings(view, before, after, downtimes));
   const events = single(eventFindings(view, before, canvas));
   const controller = single(controllerFindings(view, before, after));
   const settings = single(settingFindings(view, before));
-  const meanwhile = single(hasSamePartitions ? [] : meanwhileFindings(view, before));
+  const mayHavePassed =
+    isContinued && (!hasSamePartitions || downtimes.some(({ untilMs }) => Number.isFinite(untilMs)));
+  const meanwhile = single(mayHavePassed ? meanwhileFindings(view, before, downtimes) : []);
   let partitions = single(partitionFindings(view, changes));
   const isAlone = [losses, nodes, events, controller, settings, meanwhile, partitions].flat().length === 0;
   if (isAlone && canvas.followsTool) return [];
@@ -70,7 +75,7 @@ export function reportLines(view: StoredCluster, difference: Difference, canvas:
   if (rowCount(byImportance().flat(), canvas) > canvas.rows)
     partitions = single(partitionFindings(view, changes, leaderSummary));
   const kept = blocksThatFit(byImportance(), canvas);
-  const keptOf = (...sections: readonly (readonly Block[])[]): readonly PartitionFinding[] =>
+  const keptOf = (...sections: readonly (readonly Block[])[]): readonly Finding[] =>
     sections.flat().flatMap((block) => (kept.has(block) ? block : []));
   const changeFindings = keptOf(losses, clock, nodes, events, controller, meanwhile, settings, partitions);
   const laterFindings = [...keptOf(pending, leftovers, preferred)];
@@ -115,19 +120,18 @@ function blocksThatFit(blocks: readonly Block[], canvas: ReportCanvas): Readonly
   return kept;
 }
 
-/** Each drawing follows the sentence about its partition. Without one, it follows the partition's name. */
+/** Each drawing follows the last sentence about its partition. Without one, it follows the partition's name. */
 function* withDrawingsBelow(
-  findings: readonly PartitionFinding[],
+  findings: readonly Finding[],
   drawn: readonly Drawing[],
   canvas: ReportCanvas,
 ): Iterable<string> {
-  const left = new Map(drawn.map(({ name, rows }) => [name, rows]));
+  const sentenceOf = ({ name }: Drawing) =>
+    findings.findLast(({ partition }) => partition && partitionText(partition) === name);
   for (const finding of findings) {
     yield* findingLines(finding, canvas);
-    const name = finding.partition ? partitionText(finding.partition) : '';
-    yield* left.get(name) ?? [];
-    left.delete(name);
+    yield* drawn.find((each) => sentenceOf(each) === finding)?.rows ?? [];
   }
-  for (const [name, rows] of left)
+  for (const { name, rows } of drawn.filter((each) => !sentenceOf(each)))
     yield* [...findingLines({ text: `${name}:`, beginsWithName: true }, canvas), ...rows];
 }

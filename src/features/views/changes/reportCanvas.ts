@@ -23,15 +23,18 @@ export function findingLines({ text, tone, beginsWithName }: Finding, canvas: Re
   return tone ? rows.map(canvas.paint[tone]) : rows;
 }
 
-/** A line breaks between its sentences if it can. Their indent differs from that of a drawing, which may follow. */
+/** It differs from that of a drawing, which may follow. */
+const indent = '  ';
+
+/** A line breaks between its sentences if that takes no further row. */
 function rowsOf(line: string, columns: number): readonly string[] {
   const [first = '', ...others] = line.split(/(?<=\.) /);
   const rows = [first];
   for (const sentence of others) {
     const longer = `${rows.at(-1)} ${sentence}`;
     if (displayWidth(longer) <= columns) rows[rows.length - 1] = longer;
-    else rows.push(`  ${sentence}`);
+    else rows.push(indent + sentence);
   }
-  const wrapped = ownRows(line, columns);
+  const wrapped = ownRows(line, columns).map((row) => row.replace(/^ +/, indent));
   return rows.length <= wrapped.length && rows.every((row) => displayWidth(row) <= columns) ? rows : wrapped;
 }

@@ -146,11 +146,36 @@ test.each(['4.3-kraft', '2.8-zk'])('a restart on %s tells the outage that has pa
   );
   const report = await show('broker restart 2');
   expect(report.match(/^Meanwhile.*/gm)!.map((row) => row.replace(/\S+ s:/, 'N s:'))).toEqual([
-    'Meanwhile without a leader for N s: solo-0.',
+    'Meanwhile offline for N s: solo-0.',
     'Meanwhile refusing acks=all for N s: 2 partitions, such as strict-0.',
   ]);
   expect(await show('broker stop 2')).not.toContain('Meanwhile');
   expect(await show('broker start 2')).not.toContain('Meanwhile');
+});
+
+test('a partition is offline also while a broker that is down stays its leader', async () => {
+  const alone = await cluster({ init: '--profile 2.8-zk --brokers 3', topic: '--replica-assignment 1' });
+  await alone.piped('broker stop 2 3');
+  expect(await alone.show('broker restart 1')).toContain('Meanwhile offline for 1.5 s: orders-0.');
+  const { piped, show } = await cluster();
+  await piped('fault pause 1 --after 1s', 'fault resume 1 --after 6s');
+  expect(await show('clock advance 1m')).toContain(
+    'Broker 1 was frozen for a while.\nMeanwhile offline for 5.0 s: orders-0.',
+  );
+  await piped('broker kill 1 --after 1s');
+  expect(await show('clock advance 1m')).toContain('Meanwhile offline for 9.0 s: orders-0.');
+  await piped('broker kill 2');
+  expect(await show('clock advance 1m')).not.toContain('Meanwhile');
+});
+
+test('docker gets the report once, also if it runs another command', async () => {
+  const { succeed, write } = terminalFolder();
+  const report = async (line) => (await succeed(line, { variables: { KAFKA_LAB_REPORT: 'always' } })).err;
+  write('compose.yml', "services: {kafka: {image: 'apache/kafka:4.3.1', container_name: kafka, ports: ['9092:9092']}}");
+  await succeed('kafka-lab init --seed 7 --compose compose.yml');
+  expect(await report('docker stop kafka')).toMatch(/^kafka-lab: Broker 1 has stopped/);
+  expect((await report('docker compose up -d')).match(/is running again/g)).toHaveLength(1);
+  expect(await report('docker ps')).toBe('');
 });
 
 describe("one of Kafka's tools", () => {
