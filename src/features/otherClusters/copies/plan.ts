@@ -19,7 +19,7 @@ const neverCopied = new RegExp(
     /^(?:broker\.id|node\.id|process\.roles|super\.users|(?:metadata\.|cordoned\.)?log\.dirs?)$/,
     /^(?:advertised\.)?(?:host\.name|port)$/,
     /^(?:zookeeper(?!\.session\.timeout)|security|sasl|principal|remote\.log|config)\./,
-    /^controller\.quorum\.(?!.*\.ms$)/,
+    /^controller\.quorum\.(?:voters|bootstrap\.servers|auto\.join\.enable)$/,
     /listener|ssl\.|password|secret|master\.key|ip\.overrides|\.class(?:es|\.name)?$|reporters$|protocol\.version$/,
   ]
     .map(({ source }) => source)
