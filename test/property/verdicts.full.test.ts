@@ -404,7 +404,7 @@ const examples = [
   },
   { ...strictBroker, omitted: /min\.insync|all of/ },
   { lateFault: 'fault cut 3 controllers', keepsFetching: true },
-  { throttle: throttle('--broker-defaults', 'follower'), action: 'restart' },
+  { throttle: throttle('--broker-defaults', 'follower'), action: 'restart', omitted: /throttled/ },
 ].map((differences) => [{ ...healthy, ...differences }]);
 
 /** Builds the original, and passes it to `use` with its own rehearsal and those on its copies. */

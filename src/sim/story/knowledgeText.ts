@@ -83,6 +83,10 @@ export function unreadFactText({ facts, mayHideTopics }: Knowledge, kind: FactKi
     return facts.topics === 'missing'
       ? ['The source is filtered or incomplete. It lacks topics, healthy partitions or their settings.']
       : ['The copy assumes that the text has all topics. Nothing in the text confirms this.'];
+  if (kind === 'throttles')
+    return [
+      'A topic lists throttled replicas, but the copy has no rate for them. If no move needs that list, remove it.',
+    ];
   if (kind === 'controllerRoles')
     return [
       'The controllers of the copy are an assumption. If your brokers are controllers too, the quorum can be lost.',

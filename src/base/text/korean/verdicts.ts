@@ -123,4 +123,6 @@ export const verdictSentences = {
   'free disk space was not checked': '디스크 여유 공간은 확인하지 않음',
   'Not checked: whether the broker that answered had old metadata. A copy of the running cluster checks this.':
     '응답한 브로커의 메타데이터가 최신인지는 확인하지 않았습니다. 실행 중인 클러스터를 직접 복사하면 확인합니다.',
+  'A topic lists throttled replicas, but the copy has no rate for them. If no move needs that list, remove it.':
+    '스로틀 대상 레플리카가 지정된 토픽이 있지만 사본에는 그 속도가 없습니다. 재할당에 쓰는 목록이 아니라면 제거하세요.',
 } as const;

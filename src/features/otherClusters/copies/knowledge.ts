@@ -67,7 +67,6 @@ export function knowledgeAbout(cluster: SavedCluster, nodes: CopiedNodes): Knowl
   const hasRack = (id: number) => cluster.racks.has(id) || areBrokerConfigsComplete(cluster, [id]);
   const hasConfigs = ([topic, { nonDefaultConfigs }]: [string, SavedTopic]) =>
     nonDefaultConfigs !== undefined || cluster.topicConfigs.has(topic);
-  const hasHiddenThrottle = [...cluster.hiddenNames].some((name) => name.endsWith('.replication.throttled.rate'));
   const topicList = topicListState(cluster, runningIds);
   const usesZooKeeper = !controllerOf(nodes.profile).quorum.brokersUseKraft;
   const dirCapacities = dirCapacitiesOf(cluster);
@@ -85,7 +84,9 @@ export function knowledgeAbout(cluster: SavedCluster, nodes: CopiedNodes): Knowl
         cluster.controllerPlan.activeId !== undefined && nodes.choice.controllers === undefined,
       ),
       reassignments: readOrMissing(isFromKafkaTopics || cluster.completeLists.has('reassignments')),
-      throttles: readOrMissing(!listsThrottledReplicas(cluster) || (hasAllBrokerConfigs && !hasHiddenThrottle)),
+      throttles: readOrMissing(
+        throttledSides(cluster).every((side) => hasAllBrokerConfigs && showsRate(cluster, side)),
+      ),
       racks: readOrMissing(brokerIds.every(hasRack) || (hasAllBrokerConfigs && !usesRacks(cluster))),
       logDirs: readOrMissing(hasAllLogDirs(cluster, runningIds)),
       offsets: readOrMissing(cluster.offsets.latest.size > 0 && !hasGap('offsets of topics')),
@@ -138,9 +139,18 @@ function brokerMinIsrValues({ brokers, defaultConfigs }: SavedCluster, { default
   return values;
 }
 
-function listsThrottledReplicas({ topics, topicConfigs }: SavedCluster): boolean {
+/** The names of the settings in which a topic lists throttled replicas. */
+function throttledSides({ topics, topicConfigs }: SavedCluster): readonly string[] {
   const all = [...topicConfigs.values(), ...[...topics.values()].map(({ nonDefaultConfigs }) => nonDefaultConfigs)];
-  return all.some((configs) => throttledReplicasConfigs.some((name) => configs?.get(name)));
+  return throttledReplicasConfigs.filter((name) => all.some((configs) => configs?.get(name)));
+}
+
+/** A rate has a line only if it is set. So a text without that line may have lost it. */
+function showsRate({ hiddenNames, apiVersions, defaultConfigs, brokers }: SavedCluster, side: string): boolean {
+  const name = side.replace(/replicas$/, 'rate');
+  if (hiddenNames.has(name)) return false;
+  const sources = [defaultConfigs, ...[...brokers.values()].map(({ dynamicConfigs }) => dynamicConfigs)];
+  return apiVersions !== undefined || sources.some((configs) => configs.has(name));
 }
 
 /** False for an empty list: if no broker runs, nothing was read from brokers. */
