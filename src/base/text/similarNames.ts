@@ -27,7 +27,10 @@ function distance(key: string, searchKey: string): number {
   // A key that contains a search key of three or more characters is always close enough. It is closer if the search key
   // is a larger part of it.
   if (searchKey.length > 2 && key.includes(searchKey)) return maxDistance - 0.2 * (searchKey.length / key.length);
-  return differentLetters(key, searchKey) / (key.length + searchKey.length);
+  const letters = key.length + searchKey.length;
+  // The comparison takes quadratic time, and a pasted text is far longer than any name.
+  if (Math.abs(key.length - searchKey.length) >= maxDistance * letters) return 1;
+  return differentLetters(key, searchKey) / letters;
 }
 
 /** Normalizes a name for a search. It ignores case, plural endings, and the characters between words. */
