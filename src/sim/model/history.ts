@@ -54,6 +54,8 @@ export interface History {
   /** The offset of the last record; -1 if there is none. */
   lastOffset(): number;
   nextOffset(): number;
+  /** The offsets at which the latest commands began. Only those that are stored for undo are known. */
+  commandStarts(): ReadonlySet<number>;
   /** The `cause.id` of each record whose cause is a timer of one of these kinds, such as 'session-expired'. */
   causeIdsOfTimers(timerKinds: readonly DueCause['rule'][]): ReadonlySet<number>;
   /** The whole history, divided into chapters. */

@@ -103,7 +103,7 @@ export interface Progress {
   readonly maxPoints?: number;
   /** 1 for the first start of the lab. */
   readonly attempt?: number | undefined;
-  /** The last earlier attempt that the learner finished. */
+  /** The best earlier attempt that the learner finished. */
   readonly earlierOutcome?: Outcome | undefined;
   /** The missed questions of all attempts. */
   readonly review?: readonly ReviewCard[];

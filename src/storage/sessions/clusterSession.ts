@@ -4,6 +4,7 @@ import { currentHost } from '../../host/host';
 import { pollUntil } from '../../host/process/pollUntil';
 import type { ClusterHost } from '../../sim/broker/host';
 import type { Cause } from '../../sim/model/causes';
+import { preparedMeta, preparedRanges } from '../../sim/model/preparedRecords';
 import type { ClusterStore, UndoRedoResult } from '../../sim/model/store';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import type { ClusterView, Turn } from '../../sim/model/turn';
@@ -233,6 +234,12 @@ export class ClusterSession implements ClusterHost {
   setRandomState(state: string): void {
     this.advance(0);
     this.store.setMeta('chance', state);
+  }
+
+  /** Marks the history from an offset on as the work of a lab, which the learner cannot undo. */
+  markPrepared(firstOffset: number): void {
+    const ranges = this.read((view) => [...preparedRanges(view), [firstOffset, view.past.nextOffset()]]);
+    this.store.withReadableErrors(() => this.store.setMeta(preparedMeta, JSON.stringify(ranges)));
   }
 
   /** Undoes the latest commands that changed something, with everything since then, including the time that passed. */

@@ -45,3 +45,8 @@ export function latestCommandLines(view: StateView): readonly (readonly string[]
   }[];
   return rows.map(({ words }) => JSON.parse(words) as readonly string[]);
 }
+
+/** See `History.commandStarts`. */
+export function commandStarts(view: StateView): ReadonlySet<number> {
+  return new Set(view.sql("SELECT start ->> '$.next.record' FROM command").pluck().all() as number[]);
+}

@@ -19,7 +19,7 @@ import {
 } from './eventRows';
 import { failedActions } from './failedActions';
 import { causesOfTimers, chapters, history, lastOffset } from './history';
-import { lastCommand, lastCommandKey, latestCommandLines } from './lastCommand';
+import { commandStarts, lastCommand, lastCommandKey, latestCommandLines } from './lastCommand';
 import { expiryTombstones, retryEffects } from './ledgerRows';
 import { lossAt, lossesOfDeletedTopics, lostRecords } from './lostRecords';
 import { logOutlines, topicOutlines } from './outlines';
@@ -43,6 +43,7 @@ export class StoredView extends StateView implements StoredCluster {
     failedActions: (firstId) => failedActions(this, firstId),
     lastOffset: () => lastOffset(this),
     nextOffset: () => lastOffset(this) + 1,
+    commandStarts: () => commandStarts(this),
     causeIdsOfTimers: (timerKinds) => causesOfTimers(this, timerKinds),
     chapters: () => chapters(this),
     lastCommand: (translate) => lastCommand(this, translate),

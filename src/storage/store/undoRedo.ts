@@ -1,3 +1,4 @@
+import { preparedMeta } from '../../sim/model/preparedRecords';
 import type { UndoRedoCommand, UndoRedoResult } from '../../sim/model/store';
 import { BeforeImages } from './beforeImages';
 import { dropFailuresSinceUndo } from './failedActions';
@@ -34,7 +35,8 @@ interface UndoneRow extends CommandRow {
  * @returns the kind 'taken' (success) with the undone commands, or 'too-few' with the number of available commands
  */
 export function undoCommands(view: StateView, count: number): UndoRedoResult {
-  const rows = view.sql('SELECT id, words, changes, start FROM command ORDER BY id DESC').all() as CommandRow[];
+  const all = view.sql('SELECT id, words, changes, start FROM command ORDER BY id DESC').all() as CommandRow[];
+  const rows = all.filter((row) => startOf(row).meta[preparedMeta] === view.meta(preparedMeta));
   const selected = firstChanges(rows, count);
   if (!selected) return tooFew(rows);
   // Failed node starts and failed leader elections are stored for the nodes' log files. If there are already undone

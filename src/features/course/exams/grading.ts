@@ -53,6 +53,17 @@ export class ReplayGrader implements Grader {
     return handIn.kind === 'exam' ? this.gradeExam(handIn, language, progress) : this.gradeDrill(handIn, progress);
   }
 
+  factsOf(text: string): ReadonlyMap<string, string> {
+    const handIn = parseReplayedHandIn(text)!;
+    const works: readonly Work[] = handIn.kind === 'exam' ? handIn.tasks : [{ task: 1, ...handIn }];
+    return new Map(
+      works.flatMap((work) => {
+        const facts = 'answer' in work ? [work.answer] : work.moves.map(({ words }) => JSON.stringify(words));
+        return facts.map((fact, at) => [`${work.task} ${at}`, fact] as const);
+      }),
+    );
+  }
+
   keyOf(exam: string, number: number, language: string): ReturnType<Grader['keyOf']> {
     const task = this.exams.get(exam.slice(examPrefix.length))?.tasks[number - 1];
     if (task?.kind !== 'question') return undefined;

@@ -13,7 +13,7 @@ import { handedInMoves } from '../drills/playing/storedMoves';
 import { finishedDrills, lastFinishedDrill } from '../drills/scoring/results';
 import { warnOfDamagedLabs } from '../labs/attempt/damagedFiles';
 import { LabAttempt } from '../labs/attempt/labAttempt';
-import { isCompleted } from '../labs/attempt/score';
+import { bestOutcome } from '../labs/attempt/score';
 import { type HandInOptions, labHandIn, learnerName, writeHandIn } from '../labs/commands/handIn';
 import { bundleKind, handInKind } from '../labs/handIns/handIn';
 import type { PracticeState } from '../labs/handIns/practiceState';
@@ -90,8 +90,8 @@ function labLists(labs: readonly LabAttempt[]): readonly Message[] {
       .sort((one, other) => Number(one) - Number(other) || compareTexts(one, other))
       .join(', ');
   const lists: readonly Message[] = [
-    ['Finished labs in the file: {0}', namesOf(labs.filter(({ progress }) => isCompleted(progress)))],
-    ['Unfinished labs in the file: {0}', namesOf(labs.filter(({ progress }) => !isCompleted(progress)))],
+    ['Finished labs in the file: {0}', namesOf(labs.filter(({ progress }) => bestOutcome(progress)))],
+    ['Unfinished labs in the file: {0}', namesOf(labs.filter(({ progress }) => !bestOutcome(progress)))],
   ];
   return lists.filter(([, names]) => names !== '');
 }

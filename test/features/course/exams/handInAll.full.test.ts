@@ -31,7 +31,8 @@ test('--by person has one row for each person, with their practice', async () =>
     'kafka-lab practice skip',
     'kafka-lab lab hand-in --all --name ann',
   );
-  expect((await user.run('kafka-lab lab report ann-all.json')).stderr).toContain('only practice');
+  expect(await user.ok('kafka-lab lab report ann-all.json')).toMatch(/Exercises learned\nann +\d+ of \d+/);
+  expect((await user.run('kafka-lab lab report ann-all.json --format csv')).stderr).toContain('only practice');
   await user.ok('kafka-lab lab start 1', 'kafka-lab lab hand-in --name kim', 'kafka-lab lab hand-in --name lee');
   await user.ok('kafka-lab lab solution', 'kafka-lab lab start 2', 'kafka-lab lab hand-in --all --name kim');
   const report = (format: string) => user.ok(`kafka-lab lab report . --by person --format ${format}`);

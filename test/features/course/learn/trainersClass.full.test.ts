@@ -54,6 +54,6 @@ test("the trainers' class: an evening, the homework, the hand-ins and the report
   expect(csv).toContain('kim,rolling-restart,5,yes,1 of 2,');
 
   cpSync(join(deskOf(namesake), 'kim-all.json'), join(deskOf(trainer), 'namesake.json'));
-  expect(oneLine(await trainer.type('kafka-lab lab report .'))).toContain('may be two people: kim');
+  expect(oneLine(await trainer.type('kafka-lab lab report .'))).toContain('kim (2): namesake.json');
   expect(await pageOfReport()).toContain('1 of 2 missed lab 45, the question in step 1');
 });

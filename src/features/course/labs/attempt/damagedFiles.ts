@@ -13,6 +13,7 @@ import { keepBrokenCluster } from '../../../../storage/store/clusterFile';
 import type { CliContext } from '../../../common/command/context';
 import { localized } from '../../../common/command/language';
 import { bundledLabPath, type LabFile } from '../catalog/labCatalog';
+import { bestAttemptFile } from '../handIns/bestAttempt';
 import { LabFolder, textsOf } from './labFolder';
 import { maxPointsOf } from './score';
 
@@ -67,6 +68,7 @@ export function warnOfDamagedLabs(context: CliContext): void {
 /** Keeps all damaged files of a lab that begins again. @throws ClusterFileError */
 export function keepDamagedFiles(context: CliContext, folder: LabFolder, file: string): void {
   keepIfDamaged(context, progressFileIn(folder.path));
+  keepIfDamaged(context, bestAttemptFile(folder));
   for (const path of damagedTexts(folder, () => file)) context.err(localized(context, keepDamaged(path)));
   const names = unlessFailed(() => fileSystem().list(folder.path)) ?? [];
   for (const name of names.filter((each) => each.endsWith('.db'))) keepBrokenCluster(join(folder.path, name));

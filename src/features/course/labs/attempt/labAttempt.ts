@@ -4,6 +4,7 @@ import { resetStepRuns } from '../../../../storage/files/stepRuns';
 import { type Check, type CheckResult, checkResultText, evaluateCheck } from '../../../common/checks/check';
 import { writeBrokerLogs } from '../../../operations/servers/brokerLogs';
 import { type ConsoleGroup, type Hint, type Lab, type Question, questionsOf, type Step } from '../format/lab';
+import { keepBestAttempt } from '../handIns/bestAttempt';
 import {
   type KeptFile,
   markOperatorFolder,
@@ -70,7 +71,9 @@ export class LabAttempt {
     const { frontMatter, steps } = lab;
     const folder = new LabFolder(home, frontMatter.id);
     folder.requireNoUserFilesToOverwrite();
-    const cards = LabAttempt.find(host, home, frontMatter.id)?.progress.review ?? [];
+    const previous = LabAttempt.find(host, home, frontMatter.id);
+    if (previous) keepBestAttempt(previous);
+    const cards = previous?.progress.review ?? [];
     const oldLab = folder.lab('en');
     // Make the cluster first. If the disk is full, the files of an earlier start stay as they are.
     createLabCluster(folder.cluster, frontMatter, options.profile, host.wallClock);
@@ -85,11 +88,12 @@ export class LabAttempt {
       title: frontMatter.title,
       ...options,
       ...initialState,
-      ...fromEarlierAttempts(folder.progress),
+      ...fromEarlierAttempts(previous?.progress ?? folder.progress),
     };
     const attempt = new LabAttempt(host, folder, folder.lab(options.language)!, progress);
     // Each variant of a lab is a list of set-up commands. `options.variant` is an index.
     const commands = frontMatter.variants[options.variant] ?? [];
+    attempt.markPrepared(0);
     await attempt.setUp({ earlier: [], commands, mayFail: false }, allowShell);
     await attempt.beginStep(number, allowShell);
     return attempt;
@@ -198,6 +202,7 @@ export class LabAttempt {
     const { step, nextStep, folder } = this;
     const { commands, keptFiles } = await this.namingLine(this.advisor.runSolution(folder, step, allowShell));
     this.keptFiles.push(...keptFiles);
+    this.markPrepared(this.readStepStart(({ past }) => past.nextOffset())!);
     const { doneMs, answers } = this.stepProgress;
     const answerResults = doneMs === null ? this.read((view) => gradeAnswers(view, step, answers)) : [];
     if (doneMs === null) this.updateStep({ isSkipped: true });
@@ -348,9 +353,16 @@ export class LabAttempt {
     this.save({ steps: { ...this.progress.steps, [number]: savedProgress ?? newStep(this.host.wallClock()) } });
   }
 
-  private setUp(setup: Setup, allowShell: boolean): Promise<void> {
+  private async setUp(setup: Setup, allowShell: boolean): Promise<void> {
+    if (setup.commands.length === 0) return;
     const { folder, lab, progress } = this;
-    return this.namingLine(runSetup(withShell(this.host, allowShell), { folder, lab, scenario: progress }, setup));
+    const firstOffset = this.read(({ past }) => past.nextOffset());
+    await this.namingLine(runSetup(withShell(this.host, allowShell), { folder, lab, scenario: progress }, setup));
+    this.markPrepared(firstOffset);
+  }
+
+  private markPrepared(firstOffset: number): void {
+    this.host.withCluster(this.folder.cluster, (session) => session.markPrepared(firstOffset));
   }
 
   private namingLine<T>(work: Promise<T>): Promise<T> {

@@ -34,6 +34,7 @@ import { codeInName, editionsOf, translationOf } from '../format/translation';
 import { markOperatorFolder } from '../operator/savedFiles';
 
 const markdownName = 'lab.md';
+const bestAttemptName = 'best-attempt.json';
 /** In an export, the names of the set-up's files begin with this. */
 const preparedPrefix = `${preparedFolderName}/`;
 
@@ -51,6 +52,9 @@ function swapName(name: string): string {
 
 /** Whether a file belongs to one attempt at the lab: the lab's text, a translation, or the beginning of a step. */
 const isAttemptFile = (name: string) => /^(?:lab(?:\.[a-z]{2})?\.md|step-\d+\.(?:db|json))$/.test(name);
+
+/** Whether kafka-lab may replace a file with this name. */
+const isOwnName = (name: string): boolean => isAttemptFile(name) || [progressName, bestAttemptName].includes(name);
 
 /** A lab's text and its translations, with the names of their copies in the lab's folder. */
 export function textsOf(file: string): readonly { readonly name: string; readonly text: string }[] {
@@ -105,7 +109,7 @@ export class LabFolder {
     withFileErrors(this.path, 'read', () => {
       for (const name of fileSystem().list(this.path)) {
         const path = join(this.path, name);
-        if ((isAttemptFile(name) || name === progressName) && !isLabFile(path))
+        if (isOwnName(name) && !isLabFile(path))
           throw new ClusterFileError(['{0} is not a file of kafka-lab. Move it away, then try again', path]);
       }
     });
@@ -131,7 +135,7 @@ export class LabFolder {
     return withFileErrors(this.path, 'read', () => {
       const names = fileSystem()
         .list(this.path)
-        .filter((name) => isAttemptFile(name) || name === progressName);
+        .filter(isOwnName);
       const contents = names.map((name) => [swapName(name), bytesToExport(join(this.path, name))] as const);
       fileSystem().remove(presentPath);
       const prepared = Array.from(this.preparedFiles, ([name, bytes]) => [preparedPrefix + name, bytes] as const);
@@ -146,7 +150,7 @@ export class LabFolder {
    */
   importFiles(files: Readonly<Record<string, Uint8Array>>): boolean {
     const attemptFiles = Object.entries(files).flatMap(([name, text]) =>
-      isAttemptFile(name) ? [{ name: swapName(name), text }] : [],
+      isOwnName(name) && name !== progressName ? [{ name: swapName(name), text }] : [],
     );
     const progress = parseProgress(jsonValueOf(toText(files[progressName] ?? Uint8Array.of())));
     const { lab } = readLab(lenientLabText(files[markdownName] ?? Uint8Array.of()));
@@ -160,6 +164,7 @@ export class LabFolder {
     withFileErrors(this.path, 'written', () => fileSystem().write(presentPath, cluster, { mode: 0o644 }));
     keepBrokenCluster(this.cluster);
     restoreCluster(presentPath, this.cluster);
+    withFileErrors(this.path, 'written', () => fileSystem().removeIfExists(this.bestAttemptPath));
     this.replaceFiles(attemptFiles.filter(({ name }) => name !== presentName));
     const prepared = Object.entries(files).filter(([name]) => name.startsWith(preparedPrefix));
     keepPreparedFiles(this.path, new Map(prepared.map(([name, bytes]) => [name.slice(preparedPrefix.length), bytes])));
@@ -190,6 +195,10 @@ export class LabFolder {
 
   get markdownPath(): string {
     return join(this.path, markdownName);
+  }
+
+  get bestAttemptPath(): string {
+    return join(this.path, bestAttemptName);
   }
 
   get progress(): Progress | undefined {

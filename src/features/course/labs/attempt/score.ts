@@ -56,6 +56,19 @@ export function scoreText(score: number | null): Phrase {
   return score === null ? ['unknown'] : `${score}%`;
 }
 
+/** An unknown score is the lowest. */
+export function scoresLess(one: Outcome, other: Outcome): boolean {
+  return (one.score ?? -1) < (other.score ?? -1);
+}
+
+/** The best of the finished attempts, including this one. Undefined if there is none, or if it was not recorded. */
+export function bestOutcome(progress: Progress): Outcome | undefined {
+  const { earlierOutcome } = progress;
+  if (!isCompleted(progress)) return earlierOutcome;
+  const outcome = outcomeOf(progress);
+  return earlierOutcome && !scoresLess(earlierOutcome, outcome) ? earlierOutcome : outcome;
+}
+
 /** The fields that a new attempt takes from the previous one. */
 export function fromEarlierAttempts(
   previous: Progress | undefined,
@@ -63,7 +76,7 @@ export function fromEarlierAttempts(
   if (!previous) return { hasFinished: false, attempt: 1 };
   return {
     hasFinished: isCompleted(previous) || previous.hasFinished === true,
-    earlierOutcome: isCompleted(previous) ? outcomeOf(previous) : previous.earlierOutcome,
+    earlierOutcome: bestOutcome(previous),
     attempt: previous.attempt === undefined ? undefined : previous.attempt + 1,
   };
 }

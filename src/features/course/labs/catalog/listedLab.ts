@@ -2,7 +2,7 @@ import { type Outcome, type Progress, progressOfLab } from '../../../../storage/
 import { activeLab } from '../../../../storage/locations/clusterPaths';
 import type { CliContext } from '../../../common/command/context';
 import { LabAttempt } from '../attempt/labAttempt';
-import { isCompleted, isSkippedCompletely, outcomeOf } from '../attempt/score';
+import { bestOutcome, isCompleted, isSkippedCompletely, outcomeOf } from '../attempt/score';
 import type { CourseLab } from './course';
 
 /** 'begun': the learner has not come to the end of the lab. 'skipped': the learner has skipped every step. */
@@ -34,7 +34,6 @@ export function withLabProgress(context: CliContext, labs: readonly CourseLab[])
 
 function stateOf(progress: Progress | undefined): Pick<ListedLab, 'state' | 'outcome'> {
   if (!progress) return { state: 'new', outcome: undefined };
-  if (isCompleted(progress)) return { state: 'done', outcome: outcomeOf(progress) };
-  if (progress.hasFinished) return { state: 'done', outcome: progress.earlierOutcome };
+  if (isCompleted(progress) || progress.hasFinished) return { state: 'done', outcome: bestOutcome(progress) };
   return { state: isSkippedCompletely(progress) ? 'skipped' : 'begun', outcome: outcomeOf(progress) };
 }

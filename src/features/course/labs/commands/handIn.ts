@@ -1,4 +1,3 @@
-import { thisRelease } from '../../../../base/oldEffects';
 import { printEnvelope } from '../../../../base/text/envelope';
 import { withFileErrors } from '../../../../host/files/fileErrors';
 import { replaceText } from '../../../../host/files/wholeText';
@@ -17,8 +16,9 @@ import { printWrapped } from '../../../common/command/printing/output';
 import { requireIntactLab } from '../attempt/damagedFiles';
 import { LabAttempt } from '../attempt/labAttempt';
 import { bundledLab, textIfUsable } from '../catalog/labCatalog';
-import { handInQuestions } from '../handIns/classAnswers';
-import { commandHistory, type HandIn, handInKind } from '../handIns/handIn';
+import { bestAttempt } from '../handIns/bestAttempt';
+import { type HandIn, handInKind } from '../handIns/handIn';
+import { ownLearnerId } from '../handIns/learnerId';
 import type { PracticeState } from '../handIns/practiceState';
 import { requireAttempt } from './learnerActions';
 
@@ -80,9 +80,7 @@ function namedAttempt(context: CliContext, name: string): LabAttempt {
 
 /** What the trainer gets of a lab. */
 export function labHandIn(attempt: LabAttempt, name: string): HandIn {
-  const { progress } = attempt;
-  const commands = attempt.read(commandHistory);
-  return { name, progress, commands, questions: handInQuestions(attempt), release: thisRelease };
+  return { name, ...bestAttempt(attempt), attempts: attempt.progress.attempt };
 }
 
 /**
@@ -101,7 +99,7 @@ export function writeHandIn(
   const isAway = isInLabFolder();
   const file = out ?? (isAway ? join(startFolder(), name) : name);
   const lines: string[] = [];
-  printEnvelope((line) => lines.push(line), kind, data);
+  printEnvelope((line) => lines.push(line), kind, { ...data, learnerId: ownLearnerId(context.home) });
   // An existing file is replaced only if it contains this marker.
   const marker = `"kind": "${kind}"`;
   writeOutput(context, file, `${lines.join('\n')}\n`, marker);

@@ -95,7 +95,7 @@ export async function start(context: CliContext, name: string, options: StartOpt
   if (options.format === 'json') return printLabJson(context, attempt);
   const printer = await printerFor(context, attempt);
   if (!isResumed && lastAttempt && isCompleted(lastAttempt.progress))
-    printer.print(['You have finished this lab. It begins again.'], '');
+    printer.print(['You have finished this lab. It begins again. Your best result stays.'], '');
   if (isResumed && lastAttempt.progress.title !== labFile.lab.frontMatter.title) {
     const otherTitle = inLanguage(labFile, language).frontMatter.title;
     const { title } = attempt.lab.frontMatter;

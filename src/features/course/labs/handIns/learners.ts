@@ -27,7 +27,7 @@ export function byLearner({ results, replayed, practice }: ClassWork): readonly 
   const names = new Set([...results, ...replayed, ...practice].map(({ name }) => name));
   return [...names].sort(compareTexts).map((name) => {
     const isOwn = (work: { readonly name: string }) => work.name === name;
-    const labs = bestOfEach(results.filter(isOwn), compareLabs);
+    const labs = bestLabs(results.filter(isOwn));
     const graded = bestReplayed(replayed.filter(isOwn));
     const drills = graded.filter(({ kind }) => kind === 'drill').flatMap((each) => each.drills);
     return {
@@ -43,11 +43,9 @@ export function byLearner({ results, replayed, practice }: ClassWork): readonly 
   });
 }
 
-/** The better of two hand-ins of one run of a lab. */
-export function bestOfRun(one: HandInResult, other: HandInResult): HandInResult {
-  // A wrong answer and a skipped step change no score. So of two equal results, the longer one is the later one.
-  const order = compareLabs(one, other) || one.stepsBegun - other.stepsBegun || one.answers - other.answers;
-  return order > 0 ? one : other;
+/** Each learner's best result in each lab. */
+export function bestLabs(results: readonly HandInResult[]): readonly HandInResult[] {
+  return bestOfEach(results, compareLabs);
 }
 
 /** Each learner's best result in each exam and drill. */
@@ -55,9 +53,9 @@ export function bestReplayed(replayed: readonly ReplayedResult[]): readonly Repl
   return bestOfEach(replayed, (one, other) => one.score - other.score);
 }
 
-/** Of two equal results, the one with more help is the later one. */
+/** Of two equal results, the one with more help, steps or answers is the later one. */
 function compareLabs(one: HandInResult, other: HandInResult): number {
-  const fields = ['finished', 'score', 'stepsDone', 'solutions', 'hints'] as const;
+  const fields = ['finished', 'score', 'stepsDone', 'solutions', 'hints', 'stepsBegun', 'answers', 'attempts'] as const;
   return fields.reduce((order, field) => order || Number(one[field]) - Number(other[field]), 0);
 }
 
@@ -93,6 +91,7 @@ function sumOfLabs(labs: readonly HandInResult[]): Omit<HandInResult, 'name'> {
     score: meanScore(finished.length > 0 ? finished : labs),
     skippedCompletely: labs.length > 0 && labs.every((lab) => lab.skippedCompletely),
     attempt: Math.max(0, ...labs.map(({ attempt }) => attempt ?? 0)) || null,
+    attempts: Math.max(0, ...labs.map(({ attempts }) => attempts ?? 0)) || null,
     questions: labs.flatMap(({ lab, questions }) => questions.map((question) => ({ ...question, lab }))),
   };
 }

@@ -18,5 +18,5 @@ export interface LearnerPractice extends PracticeState {
 
 export function practiceInHandIn(text: string): LearnerPractice | undefined {
   const { success, output } = safeParse(handInSchema, jsonValueOf(text));
-  return success ? { name: output.data.name.normalize(), ...output.data.practice } : undefined;
+  return success ? { name: output.data.name, ...output.data.practice } : undefined;
 }

@@ -55,6 +55,8 @@ export interface Grader {
    * @throws CliRefusal with the reason why it has no score
    */
   grade(text: string, language: string, progress: Phrase): Promise<ReplayedResult | undefined>;
+  /** The answers and commands in a graded hand-in, by their places. */
+  factsOf(text: string): ReadonlyMap<string, string>;
   /**
    * The right answer to a question of a graded exam, and the id of the lab that the question comes from.
    * @param exam the field `lab` of a result

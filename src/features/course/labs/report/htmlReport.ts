@@ -8,7 +8,7 @@ import { learnerLegend } from './learnerColumns';
 import { canHaveMisses, type Miss, missesOf, missesTitle, missHeading, nothingMissed, repeatLine } from './misses';
 import { oneLine, questionPlace, questionText, resultTexts, rightAnswerLine, shareOf } from './questionReport';
 import type { HandedInWork } from './readClass';
-import { namesakeWarning } from './runs';
+import { namesakeWarning } from './namesakes';
 import { learnerTable, replayedTable, scoreTable, type Table } from './tables';
 import type { View } from './textReport';
 
@@ -77,11 +77,11 @@ class ReportPage {
   }
 
   sections(by: View): readonly string[] {
-    const message = namesakeWarning(this.work);
+    const message = namesakeWarning(this.work.namesakes);
     const warning = message ? [this.paragraph(message, 'wrong')] : [];
     if (by === 'question') return [...warning, ...this.answers()];
     if (by !== undefined) return [...warning, ...this.learners()];
-    if (!canHaveMisses(this.work)) return [...this.learners(), ...this.scores()];
+    if (!canHaveMisses(this.work)) return [...warning, ...this.learners(), ...this.scores()];
     const pointer: Phrase = ['The same name may be two people. See "Results by learner".'];
     return [
       ...(message ? [this.paragraph(pointer, 'wrong')] : []),

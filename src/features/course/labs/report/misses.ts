@@ -5,13 +5,12 @@ import { hadHelp } from '../attempt/score';
 import { textOf } from '../commands/labJson';
 import { byQuestion, type LearnerAnswer, type QuestionResult } from '../handIns/classAnswers';
 import type { HandIn } from '../handIns/handIn';
-import { bestReplayed } from '../handIns/learners';
+import { bestLabs, bestReplayed } from '../handIns/learners';
 import { examPrefix } from '../handIns/replayedResult';
 import { solutionOf } from '../running/solutions';
 import type { AnswerKey } from './answerKey';
 import { oneLine, questionText, rightAnswerLine } from './questionReport';
 import type { HandedInWork } from './readClass';
-import { runsOf } from './runs';
 
 /** A question or a step that learners missed. */
 export interface Miss {
@@ -40,9 +39,9 @@ export function canHaveMisses({ results, replayed }: HandedInWork): boolean {
   return results.length > 0 || replayed.some(({ questions }) => questions.length > 0);
 }
 
-/** Those that most learners missed come first. Each run of a lab counts once, however often it was handed in. */
+/** Those that most learners missed come first. A learner counts once, however often they have handed in. */
 export function missesOf(work: HandedInWork, key: AnswerKey): readonly Miss[] {
-  const results = runsOf(work);
+  const results = bestLabs(work.results);
   const replayed = bestReplayed(work.replayed);
   const handIns = results.map((result) => work.handIns.get(result)!);
   const questions = byQuestion([...results, ...replayed]).map((question) => missOfQuestion(question, key));

@@ -27,12 +27,24 @@ import type { ClassWork } from '../handIns/learners';
 import { type LearnerPractice, practiceInHandIn } from '../handIns/practiceState';
 import type { Grader, ReplayedResult } from '../handIns/replayedResult';
 
+import { learnerIdIn } from '../handIns/learnerId';
+import { type Author, type Namesake, namesakesAmong, type Run, runOfLab } from './namesakes';
+
 /** The work of a class, sorted by name and lab. */
 export interface HandedInWork extends ClassWork {
   /** The hand-in that each of `results` sums up. */
   readonly handIns: ReadonlyMap<HandInResult, Omit<HandIn, 'commands'>>;
   /** A hand-in is damaged, too large or cannot be replayed. */
   readonly hasUnreadable: boolean;
+  readonly namesakes: readonly Namesake[];
+}
+
+/** The readable work in one file, under one name. */
+interface FileWork extends Author {
+  readonly runs: Run[];
+  readonly labs: Omit<HandIn, 'commands'>[];
+  readonly replayed: ReplayedResult[];
+  readonly practice: LearnerPractice[];
 }
 
 /** The number of bytes that are read to recognise a hand-in. */
@@ -49,9 +61,7 @@ export async function readClass(
   grader: Grader,
   language: string,
 ): Promise<HandedInWork> {
-  const handIns = new Map<HandInResult, Omit<HandIn, 'commands'>>();
-  const replayed: ReplayedResult[] = [];
-  const practice: LearnerPractice[] = [];
+  const works: FileWork[] = [];
   const kinds = [handInKind, bundleKind, ...grader.kinds];
   let hasUnreadable = false;
   let hasBundle = false;
@@ -64,8 +74,15 @@ export async function readClass(
     const decoded = unlessFailed(() => userText(bytes, file));
     const text = withPlainSpaces(decoded ?? '');
     const parts = textsInBundle(text);
+    const workOf = (author: { readonly name: string }): FileWork => {
+      // macOS may store a Korean name as separate letters, which sort and align differently.
+      const name = author.name.normalize();
+      if (works.at(-1)?.file !== file || works.at(-1)?.name !== name)
+        works.push({ file, name, learnerId: learnerIdIn(text), runs: [], labs: [], replayed: [], practice: [] });
+      return works.at(-1)!;
+    };
     const practised = practiceInHandIn(text);
-    if (practised) practice.push(practised);
+    if (practised) workOf(practised).practice.push(practised);
     hasBundle ||= parts !== undefined;
     for (const part of parts ?? [text]) {
       const handIn = parseHandIn(part);
@@ -83,10 +100,13 @@ export async function readClass(
         context.err(localized(context, problem).replaceAll(/\s+/g, ' '));
         continue;
       }
-      // macOS may store a Korean name as separate letters, which sort and align differently.
-      if (handIn) handIns.set(resultOf({ ...handIn, name: handIn.name.normalize() }, language), handIn);
-      else if (graded) replayed.push({ ...graded, name: graded.name.normalize() });
-      else if (parts || looksLikeHandIn(file, kinds)) {
+      if (handIn) {
+        workOf(handIn).labs.push(handIn);
+        workOf(handIn).runs.push(runOfLab(handIn.progress));
+      } else if (graded) {
+        workOf(graded).replayed.push(graded);
+        workOf(graded).runs.push({ subject: graded.lab, facts: grader.factsOf(part) });
+      } else if (parts || looksLikeHandIn(file, kinds)) {
         hasUnreadable = true;
         let problem: Message = [
           '{0} was handed in and cannot be read: it is damaged or incomplete. Ask for it again',
@@ -98,6 +118,13 @@ export async function readClass(
       } else if (paths.includes(file)) context.err(localized(context, ['{0} is not a hand-in', file]));
     }
   }
+  const namesakes = namesakesAmong(works);
+  const named = <T>(pick: (work: FileWork) => readonly T[]): readonly (T & { readonly name: string })[] =>
+    works.flatMap((work) => {
+      const { name } = namesakes.find(({ authors }) => authors.includes(work)) ?? work;
+      return pick(work).map((each) => ({ ...each, name }));
+    });
+  const handIns = new Map(named(({ labs }) => labs).map((handIn) => [resultOf(handIn, language), handIn]));
   const inOrder = <T extends HandInResult | ReplayedResult>(list: readonly T[]): readonly T[] => {
     const sorted = list.toSorted(
       (one, other) => compareTexts(one.name, other.name) || compareTexts(one.lab, other.lab),
@@ -105,7 +132,14 @@ export async function readClass(
     // A learner may have handed in the same work alone, and again with --all.
     return hasBundle ? [...new Map(sorted.map((result) => [JSON.stringify(result), result])).values()] : sorted;
   };
-  return { results: inOrder([...handIns.keys()]), replayed: inOrder(replayed), practice, handIns, hasUnreadable };
+  return {
+    results: inOrder([...handIns.keys()]),
+    replayed: inOrder(named(({ replayed }) => replayed)),
+    practice: named(({ practice }) => practice),
+    handIns,
+    hasUnreadable,
+    namesakes,
+  };
 }
 
 function looksLikeHandIn(path: string, kinds: readonly string[]): boolean {

@@ -5,7 +5,6 @@ import { escapeControls } from '../../../../base/text/visible';
 import { absolutePath } from '../../../../host/process/commandState';
 import { writeOutput } from '../../../common/command/arguments/outputFile';
 import { CheckFailed, type CliContext, CliRefusal } from '../../../common/command/context';
-import { printHintLine } from '../../../common/command/hints/hint';
 import { localized, userLanguage, userTranslator } from '../../../common/command/language';
 import { screenRows } from '../../../common/command/printing/scrolling';
 import { heightOf, showPages } from '../commands/pages';
@@ -16,7 +15,7 @@ import { AnswerKey } from './answerKey';
 import { htmlMarker, htmlReport } from './htmlReport';
 import { questionRows } from './questionReport';
 import { type HandedInWork, readClass } from './readClass';
-import { namesakeWarning } from './runs';
+import { namesakeWarning } from './namesakes';
 import { csvTable, learnerCsvTable } from './tables';
 import { textParts, type View } from './textReport';
 
@@ -52,8 +51,7 @@ export async function report(
   const language = format === 'text' || format === 'html' ? userLanguage(context) : 'en';
   const work = await readClass(context, paths, grader, language);
   // CSV and JSON have a row for each lab with --by learner. The text and the page sum these up.
-  const showsPractice =
-    by === 'person' || (by === 'learner' && format === 'text') || (by !== 'question' && format === 'html');
+  const showsPractice = by === 'person' || (by !== 'question' && (format === 'text' || format === 'html'));
   if (work.results.length + work.replayed.length + (showsPractice ? work.practice.length : 0) === 0)
     throw new CliRefusal(whyNoResult(work));
   const answerKey = (): AnswerKey => new AnswerKey(context.packageFolder, work, grader, language);
@@ -63,8 +61,8 @@ export async function report(
   else if (format === 'json') give(context, jsonText(work, by), out);
   else if (out === undefined) context.print(csvLines(work, by).join('\n'));
   else give(context, `${byteOrderMark}${csvLines(work, by).join('\r\n')}\r\n`, out);
-  const warning = format === 'text' ? undefined : namesakeWarning(work);
-  if (warning) printHintLine(context.streams, escapeControls(localized(context, warning)));
+  const warning = format === 'text' ? undefined : namesakeWarning(work.namesakes);
+  if (warning) context.err(escapeControls(localized(context, warning)));
   if (work.hasUnreadable) throw new CheckFailed();
 }
 

@@ -26,7 +26,7 @@ const columns: readonly (readonly [title: Message, cell: (result: HandInResult) 
   [['Minutes'], ({ minutes }) => minutes],
   [['Skipped steps'], ({ stepsSkipped }) => stepsSkipped],
   [['Score'], ({ score }) => scoreText(score)],
-  [['Attempt'], ({ attempt }) => attempt ?? ['unknown']],
+  [['Attempt'], attemptText],
 ];
 
 /** A row of these columns fits one line of 80 characters. */
@@ -85,6 +85,14 @@ export function learnerTable(learners: readonly LearnerResult[]): Table {
   return tableOf(learnerTextColumns, learners);
 }
 
+/** The learners who have practised. */
+export function practiceTable(learners: readonly LearnerResult[]): Table {
+  const rows = learners.flatMap(({ name, practice }): Row[] =>
+    practice ? [[name, ['{1} of {0}', practice.tried, practice.learned]]] : [],
+  );
+  return [[['Name'], ['Exercises learned']], ...rows];
+}
+
 export function learnerCsvTable(learners: readonly LearnerResult[]): Table {
   const shown: readonly LearnerColumn[] = [...columns, ...learnerCsvColumns];
   return tableOf(shown, learners);
@@ -113,6 +121,12 @@ function replayedCells(result: ReplayedResult): Row {
 function rightAnswersText(questions: ReplayedResult['questions']): Phrase {
   if (questions.length === 0) return '';
   return ['{1} of {0}', questions.length, questions.filter(({ result }) => result === 'right').length];
+}
+
+/** Such as "1 of 2" if the learner has started the lab again, without a better result. */
+function attemptText({ attempt, attempts }: HandInResult): Phrase | number {
+  if (attempts === null) return ['unknown'];
+  return attempt === attempts ? attempts : ['{1} of {0}', attempts, attempt ?? '?'];
 }
 
 function finishedText({ finished, skippedCompletely }: HandInResult): Phrase {

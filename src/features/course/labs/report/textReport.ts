@@ -8,8 +8,8 @@ import { learnerLegend } from './learnerColumns';
 import { canHaveMisses, type Miss, missesOf, missesTitle, missHeading, nothingMissed, repeatLine } from './misses';
 import { indented, questionLines, type TextStyle } from './questionReport';
 import type { HandedInWork } from './readClass';
-import { namesakeWarning } from './runs';
-import { learnerTable, replayedTable, scoreTable, type Table } from './tables';
+import { namesakeWarning } from './namesakes';
+import { learnerTable, practiceTable, replayedTable, scoreTable, type Table } from './tables';
 
 /** What `--by` selects. Without it, a report has all results. */
 export type View = 'learner' | 'person' | 'question' | undefined;
@@ -29,7 +29,7 @@ export function textParts(
   key: AnswerKey,
   by: View,
 ): readonly (readonly string[])[] {
-  const warning = namesakeWarning(work);
+  const warning = namesakeWarning(work.namesakes);
   const top = warning ? [...indented(style, '', warning).map((line) => style.paint.warning(line)), ''] : [];
   const [first = [], ...rest] = viewParts(style, rows - top.length, work, key, by);
   return [[...top, ...first], ...rest];
@@ -53,6 +53,7 @@ function viewParts(
   const results = paragraphs(
     linesOf(style, scoreTable(work.results, labText, { hasAllColumns })),
     linesOf(style, replayedTable(work.replayed, key, { hasAllColumns })),
+    linesOf(style, practiceTable(byLearner(work))),
     [
       style.translate(['Other views: --by learner, --by question    All columns: --out class.csv']),
       style.translate(['A page for the projector: --out class.html']),

@@ -88,7 +88,6 @@ export async function runSetup(
   { folder, lab, scenario }: { readonly folder: LabFolder; readonly lab: Lab; readonly scenario: Scenario },
   { earlier, commands, mayFail }: Setup,
 ): Promise<void> {
-  if (commands.length === 0) return;
   const home = fileSystem().realPath(folder.path);
   const setUp = async (sandbox: Sandbox) => {
     await restoreShell(sandbox, lab, scenario, earlier);

@@ -111,26 +111,31 @@ test("--format decides a file's content, or else its name does, and only a repor
   expect((await user.run('kafka-lab lab report . --out kim.json')).stderr).toContain('was not written by this command');
 });
 
-test('one name with two runs of a lab has the misses of both, and a warning', async () => {
+test('one id counts once, and another id or another run without an id is another learner', async () => {
   const shell = await TypedShell.open();
   const handIn = (file: string) => `hand-in --name kim --out ${file}.json`;
-  await shell.typeAll(...lab('start 2', handIn('a1'), 'answer 3', handIn('a2')));
-  const ofOneRun = oneLine(await shell.type('kafka-lab lab report .'));
-  expect(ofOneRun).toMatch(/^What most learners missed 1 of 1 missed lab 2, the question in step 1 /);
+  await shell.typeAll(...lab('start 2', handIn('a1'), 'answer 3', handIn('a2'), 'start 2 --again', handIn('a3')));
+  const report = async (files: string) => oneLine(await shell.type(`kafka-lab lab report ${files}`));
+  expect(await report('.')).toMatch(/^What most learners missed 1 of 1 missed lab 2, the question in step 1 /);
 
+  const copy = (source: string, name: string, learnerId?: string, answer?: string) => {
+    const file = JSON.parse(readFileSync(pathIn(shell, `${source}.json`), 'utf8'));
+    if (answer) file.data.progress.steps[1].answers[0].text = answer;
+    writeFileSync(pathIn(shell, `${name}.json`), JSON.stringify({ ...file, data: { ...file.data, learnerId } }));
+  };
+  for (const number of [1, 2, 3]) copy(`a${number}`, `old${number}`);
+  expect(await report('old1.json old2.json a2.json')).not.toContain('two people');
+  expect(await report('old2.json old3.json')).toContain('kim (1): old2.json; kim (2): old3.json');
   // Two learners who import one export have the same start.
-  const other = JSON.parse(readFileSync(pathIn(shell, 'a2.json'), 'utf8'));
-  other.data.progress.steps[1].answers[0].text = 'Another answer';
-  writeFileSync(join(shell.folder, 'copy.json'), JSON.stringify(other));
-  expect(oneLine(await shell.type('kafka-lab lab report a2.json ../copy.json'))).toContain('may be two people: kim');
+  copy('a2', 'imported', undefined, 'Another answer');
+  expect(await report('old2.json imported.json')).toMatch(/may be two people.* 2 of 2 missed lab 2/);
 
-  await shell.typeAll(...lab('start 2 --again', 'answer 1', handIn('b')));
-  expect(oneLine(await shell.type('kafka-lab lab report .'))).toMatch(/may be two people: kim .* 1 of 2 missed lab 2/);
-  const csv = await shell.type('kafka-lab lab report . --by person --format csv');
-  expect(csv.match(/^kim,/gm)).toHaveLength(1);
+  copy('a2', 'b', 'abc');
+  const csv = await shell.type('kafka-lab lab report a1.json a2.json b.json --by person --format csv');
+  expect(csv.match(/^kim[^,]*(?=,f)/gm)).toEqual(['kim (1)', 'kim (2)']);
   await shell.type('kafka-lab lab report . --out class.html');
   const [forProjector, folded] = readFileSync(pathIn(shell, 'class.html'), 'utf8').split(/<details(.*)/s);
   expect(forProjector).toContain('The same name may be two people');
   expect(forProjector).not.toContain('kim');
-  expect(folded).toContain('may be two people: kim');
+  expect(folded).toContain('kim (2): b.json');
 });
