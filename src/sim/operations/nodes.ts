@@ -217,6 +217,12 @@ export function startWithConfigs(
         id,
       ]),
     );
+  return startNode(turn, withConfigs(turn, broker, changes));
+}
+
+/** Changes lines of a broker's server.properties, and returns the changed broker. @throws like `changedProperties` */
+export function withConfigs(turn: Turn, broker: ClusterNode, changes: ClusterNode['properties']): ClusterNode {
+  const { id } = broker;
   const properties = changedProperties(turn, broker, changes);
   // The broker gets the port of its new external listener. But a broker in a container keeps the port that the
   // container publishes.
@@ -231,5 +237,5 @@ export function startWithConfigs(
     ...(port !== undefined && { port }),
     ...(rack !== broker.rack && { rack }),
   });
-  return startNode(turn, turn.node(id)!);
+  return turn.node(id)!;
 }

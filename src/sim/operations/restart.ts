@@ -1,11 +1,14 @@
 import { partitionText } from '../../base/protocol/topicPartition';
 import type { Message, Phrase } from '../../base/text/phrase';
+import { addressProblem } from '../cluster/brokerAddresses';
+import { storageProblem } from '../cluster/metaProperties';
+import { startNode } from '../cluster/nodes';
 import { catchUpWaits } from '../model/catchUp';
 import type { ClusterNode, Partition } from '../model/cluster';
 import { hasProcess, isBroker, isConsideredAlive, isHeartbeating } from '../model/liveness';
-import type { ClusterView } from '../model/turn';
-import { changedProperties, nodeWithRole, RefusedStart } from './nodes';
-import { forEachId, RefusedOperation } from './operation';
+import type { ClusterView, Turn } from '../model/turn';
+import { nodeWithRole, RefusedStart, withConfigs } from './nodes';
+import { forEachId, type OperatedCluster, RefusedOperation } from './operation';
 
 /** The commands that a restart stands for. A drill makes a move of each. */
 export interface RestartSteps {
@@ -17,20 +20,37 @@ export interface RestartSteps {
   causeOfAbsence(id: number, partition: Partition | undefined): Promise<Phrase | undefined>;
 }
 
-/** A wrong id or setting must not leave a broker stopped. @throws RefusedOperation */
+/** A wrong id or setting must not leave a broker stopped. It changes nothing. @throws RefusedOperation */
 export function requireRestartable(
-  view: ClusterView,
+  cluster: Pick<OperatedCluster, 'read' | 'change'>,
   ids: readonly number[],
   changes?: ClusterNode['properties'],
 ): void {
-  forEachId(ids, (id) => {
-    const broker = nodeWithRole(view, 'broker', id);
-    try {
-      if (changes) changedProperties(view, broker, changes);
-    } catch (error) {
-      throw error instanceof RefusedStart ? new RefusedOperation(['{0}. So it was not stopped', error.phrase]) : error;
-    }
-  });
+  cluster.read((view) => forEachId(ids, (id) => void nodeWithRole(view, 'broker', id)));
+  if (!changes) return;
+  // Each broker must get along with the new settings of those before it.
+  cluster.change({ kind: 'command', words: [] }, (turn) =>
+    turn.dryRun(() => {
+      for (const id of new Set(ids)) {
+        const problem = problemWithConfigs(turn, turn.node(id)!, changes);
+        if (problem) throw new RefusedOperation(['{0}. So it was not stopped', problem]);
+      }
+    }),
+  );
+}
+
+function problemWithConfigs(turn: Turn, broker: ClusterNode, changes: ClusterNode['properties']): Phrase | undefined {
+  try {
+    const changed = withConfigs(turn, broker, changes);
+    const problem = storageProblem(turn, changed) ?? addressProblem(turn, changed);
+    if (problem) return ['{0} cannot start: {1}', ['broker {0}', broker.id], problem.message];
+    // A broker that is down takes its port only when it starts.
+    if (!hasProcess(changed)) startNode(turn, changed);
+    return undefined;
+  } catch (error) {
+    if (error instanceof RefusedStart) return error.phrase;
+    throw error;
+  }
 }
 
 /**

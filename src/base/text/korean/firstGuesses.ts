@@ -4,6 +4,7 @@ export const firstGuessSentences = {
   'a restart cannot be scheduled. Use --after with broker stop and broker start':
     '재시작은 예약할 수 없습니다. broker stop과 broker start에 --after를 쓰세요',
   'No broker is stopped or killed, so none was started.': '종료된 브로커가 없어서 아무것도 시작하지 않았습니다.',
+  'The restart was interrupted': '재시작이 중단되었습니다',
   '{0}. Not restarted: {1}': '{0}. 재시작하지 않은 브로커: {1}',
   'broker {0} has not returned': '브로커 {0}{이/가} 복귀하지 않았습니다',
   'broker {0} has not returned to the ISR of {1}': '브로커 {0}{이/가} {1}의 ISR에 복귀하지 않았습니다',

@@ -72,7 +72,8 @@ export const labSentences = {
     '실습은 번호가 아니라 kafka-lab lab list의 순서대로 이어집니다.',
   'Take the labs from top to bottom. Their numbers do not show the order.':
     '위에서부터 차례로 하세요. 번호는 이름일 뿐 순서가 아닙니다.',
-  'You have finished this lab. It begins again. Your best result stays.': '이미 마친 실습입니다. 처음부터 다시 시작합니다. 가장 좋은 결과는 그대로 남습니다.',
+  'You have finished this lab. It begins again. Your best result stays.':
+    '이미 마친 실습입니다. 처음부터 다시 시작합니다. 가장 좋은 결과는 그대로 남습니다.',
   'You said "{0}".': '내 답: "{0}".',
   'That is right.': '맞습니다.',
   'The right answer is "{0}".': '정답: "{0}".',

@@ -12,8 +12,7 @@ export const reportSentences = {
   'What most learners missed': '학습자들이 가장 많이 놓친 질문과 단계',
   'No learner missed a question or a step.': '학습자들이 놓친 질문이나 단계가 없습니다.',
   '{2} of {3} missed {0}, {1}': '{0}, {1}: {3}명 중 {2}명이 놓침',
-  'The same name may be two people, so they have separate rows. {0}':
-    '동명이인일 수 있어서 행을 따로 표시합니다. {0}',
+  'The same name may be two people, so they have separate rows. {0}': '동명이인일 수 있어서 행을 따로 표시합니다. {0}',
   'Exercises learned': '익힌 연습 문제',
   'The same name may be two people. See "Results by learner".':
     '동명이인이 있을 수 있습니다. "학습자별 결과"를 확인하세요.',

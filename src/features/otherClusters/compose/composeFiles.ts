@@ -1,7 +1,7 @@
 import { userText } from '../../../base/text/userText';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { readUnreportedBytes } from '../../../host/files/wholeText';
-import { fileSystem } from '../../../host/host';
+import { fileSystem, isInBox } from '../../../host/host';
 import type { SystemError } from '../../../host/interfaces/files';
 import { basename, dirname, join } from '../../../host/paths';
 import { absolutePath, currentCommand } from '../../../host/process/commandState';
@@ -10,9 +10,9 @@ import { CliRefusal } from '../../common/command/context';
 import { findingsIn } from './findings';
 import { merged, withLines } from './mergeValues';
 import { composeLimits, inFile, LineProblem } from './problems';
-import { type Service, servicesOf } from './services';
-import { parseEnvFile, Variables } from './variables';
-import { parseYaml, type YamlValue } from './yamlValues';
+import { pathBeside, type Service, servicesOf } from './services';
+import { parseEnvFile, tooLong, Variables } from './variables';
+import { parseYaml, textOf, type YamlValue } from './yamlValues';
 
 /** The files that Docker Compose looks for, in its order. */
 export const defaultFiles = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml'];
@@ -20,6 +20,8 @@ export const defaultFiles = ['compose.yaml', 'compose.yml', 'docker-compose.yaml
 /** What a command line adds to its first compose file. */
 export interface ComposeChoices {
   readonly overrides?: readonly string[] | undefined;
+  /** The project's name, if the file has none. Default: the name of the file's folder. */
+  readonly name?: string | undefined;
   /** They replace `.env`. */
   readonly envFiles?: readonly string[] | undefined;
   /** The values of --profile. They replace COMPOSE_PROFILES. */
@@ -32,6 +34,7 @@ export interface ComposeChoices {
 
 /** The merged compose files of a project. */
 export interface ComposeFiles {
+  readonly name: string;
   readonly files: ProjectFiles;
   readonly root: YamlValue;
   readonly variables: Variables;
@@ -57,7 +60,7 @@ export function defaultOverrides(path: string): readonly string[] {
 
 /** Reads compose files with their variables, and merges them. @throws CliRefusal */
 export function readComposeFiles(path: string, text: string, further: ComposeChoices): ComposeFiles {
-  const besideFile = (name: string) => (/^(?:[A-Za-z]:)?[\\/]/.test(name) ? name : join(dirname(path), name));
+  const besideFile = (name: string) => pathBeside(path, name);
   // Reading a device or a pipe might never end.
   const readFile = (name: string) => (isFile(besideFile(name)) ? textOfFile(besideFile(name)) : undefined);
   const { environment } = currentCommand();
@@ -67,9 +70,20 @@ export function readComposeFiles(path: string, text: string, further: ComposeCho
   const dotEnv = further.envFiles?.length
     ? new Map(further.envFiles.flatMap((file) => [...variablesIn(file, textOfFile(file))]))
     : variablesIn(besideFile('.env'), readFile('.env'));
-  const variables = new Variables((name) => shell.get(name) ?? dotEnv.get(name));
+  const given = new Variables((name) => shell.get(name) ?? dotEnv.get(name));
+  const nameOf = (parsed: YamlValue | undefined) =>
+    projectName(
+      given.get(projectVariable) ||
+        inFile({ file: path }, () => textOf(parsed?.map?.get('name'), 'name')) ||
+        further.name ||
+        folderName(dirname(absolutePath(path))),
+    );
+  let name = nameOf(undefined);
+  const variables = new Variables((each) => (each === projectVariable ? name : given.get(each)));
   const parse = (file: string, content: string) => inFile({ file }, () => parseYaml(content, variables));
 
+  // The file itself may choose the name that its values use.
+  if (/^name:/m.test(text)) name = nameOf(parse(path, text));
   let root = parse(path, text);
   let lineOffset = text.split('\n').length;
   const overrides = (further.overrides ?? []).map((file) => {
@@ -79,10 +93,12 @@ export function readComposeFiles(path: string, text: string, further: ComposeCho
     lineOffset += content.split('\n').length;
     return override;
   });
+  name = nameOf(root);
   const files = { file: path, ...(overrides.length > 0 && { overrides }) };
 
   return inFile(files, () => {
-    const envFiles = new Map<string, ReadonlyMap<string, string>>();
+    const envTexts = new Map<string, string>();
+    let envSize = 0;
     let otherFiles = 0;
     const services = servicesOf(root, {
       otherFile: (name) => {
@@ -91,9 +107,12 @@ export function readComposeFiles(path: string, text: string, further: ComposeCho
         return other === undefined ? undefined : parse(besideFile(name), other);
       },
       variable: (name) => variables.get(name),
-      envFile: (name) => {
-        if (!envFiles.has(name)) envFiles.set(name, variablesIn(besideFile(name), readFile(name), variables));
-        return envFiles.get(name)!;
+      envFile: (file, earlier) => {
+        if (!envTexts.has(file)) envTexts.set(file, readFile(file) ?? '');
+        envSize += envTexts.get(file)!.length;
+        if (envSize > composeLimits.bytes) throw tooLong(1);
+        const outer = new Variables((each) => variables.get(each) ?? earlier.get(each)?.value);
+        return variablesIn(besideFile(file), envTexts.get(file), outer);
       },
     }).map((each) => ({ ...each, replicas: further.scales?.get(each.name) ?? each.replicas }));
     const usualProfiles = variables.get('COMPOSE_PROFILES')?.split(',') ?? [];
@@ -103,8 +122,24 @@ export function readComposeFiles(path: string, text: string, further: ComposeCho
     );
     const optional = services.filter((each) => !isEnabled(each.profiles, usualProfiles) || !started.includes(each));
     const findings = findingsIn(root, started, (name) => isFile(besideFile(name)));
-    return { files, root, variables, services, started, optional, findings, readFile };
+    return { name, files, root, variables, services, started, optional, findings, readFile };
   });
+}
+
+const projectVariable = 'COMPOSE_PROJECT_NAME';
+
+function projectName(text: string): string {
+  return (
+    text
+      .toLowerCase()
+      .replace(/[^a-z\d_-]/g, '')
+      .replace(/^[_-]+/, '') || 'kafka'
+  );
+}
+
+/** A lab's containers have the same names with and without --shell, where its folder is called `work`. */
+function folderName(folder: string): string {
+  return isInBox() && folder === '/lab' ? 'work' : basename(folder);
 }
 
 /** Whether a service with these profiles takes part in a command. */

@@ -3,9 +3,6 @@ import type { ProfileId } from '../../../base/profiles/profile';
 import { defaultProfileId, nearestProfile, profiles } from '../../../base/profiles/profiles';
 import type { Message } from '../../../base/text/phrase';
 import { reportFileRead } from '../../../host/files/wholeText';
-import { isInBox } from '../../../host/host';
-import { basename, dirname } from '../../../host/paths';
-import { absolutePath } from '../../../host/process/commandState';
 import { atLine } from '../../../sim/model/composeFile';
 import { hostNamesOf, type KafkaProgram } from '../../../sim/model/containers';
 import { parseListeners, protocolOf } from '../../../sim/model/listeners';
@@ -18,7 +15,7 @@ import { isBefore, kafkaImageOf, type Release, releaseOf, zooKeeperImageOf } fro
 import { type PlannedContainer, type PlannedProject, projectText, storedProjectIn } from './plannedProject';
 import { composeLimits, inFile, LineProblem } from './problems';
 import type { Service } from './services';
-import { textOf, type YamlValue } from './yamlValues';
+import type { YamlValue } from './yamlValues';
 
 /** A compose file as the simulation uses it. */
 export interface ReadProject {
@@ -32,8 +29,6 @@ type Containers = readonly PlannedContainer[];
 export interface ReadOptions extends ComposeChoices {
   /** The user's choice. An image without a numbered tag then has this profile's release. */
   readonly profile?: ProfileId | undefined;
-  /** The project's name, if the file has none. Default: the name of the file's folder. */
-  readonly name?: string | undefined;
 }
 
 /**
@@ -58,11 +53,9 @@ function translate(source: ComposeFiles, options: ReadOptions): ReadProject {
   const notes: Message[] = [];
   if (variables.missing.size > 0)
     notes.push(['These variables are not set, so they are empty: {0}', [...variables.missing].join(', ')]);
-  const ownName =
-    variables.get('COMPOSE_PROJECT_NAME') || inFile(files, () => textOf(root.map?.get('name'), 'name')) || options.name;
   let freePort = firstFreePort;
   const facts: ProjectFacts = {
-    name: projectName(ownName ?? folderName(dirname(absolutePath(files.file)))),
+    name: source.name,
     services,
     latestRelease: options.profile && releaseOf(profiles[options.profile].kafkaVersion),
     readFile,
@@ -96,15 +89,6 @@ function* networkNamesIn(root: YamlValue): Iterable<readonly [key: string, name:
     const name = (map?.get('name') ?? external?.map?.get('name'))?.text ?? (external?.text === 'true' && key);
     if (name) yield [key, name];
   }
-}
-
-function projectName(text: string): string {
-  return (
-    text
-      .toLowerCase()
-      .replace(/[^a-z\d_-]/g, '')
-      .replace(/^[_-]+/, '') || 'kafka'
-  );
 }
 
 function containersOfServices(services: readonly Service[], facts: ProjectFacts): Containers {
@@ -204,9 +188,4 @@ function profileFor(nodes: readonly KafkaNode[], notes: Message[]): ProfileId {
 
 function usesSecurity({ properties }: KafkaProgram): boolean {
   return parseListeners(properties.listeners ?? '').some(({ name }) => /SSL|SASL/.test(protocolOf(properties, name)));
-}
-
-/** A lab's containers have the same names with and without --shell, where its folder is called `work`. */
-function folderName(folder: string): string {
-  return isInBox() && folder === '/lab' ? 'work' : basename(folder);
 }

@@ -1,3 +1,4 @@
+import { dirname, join } from '../../../host/paths';
 import { entriesOf, itemsOf, merged, withLines } from './mergeValues';
 import { composeLimits, LineProblem } from './problems';
 import { listOf, mapOf, textOf, type YamlValue } from './yamlValues';
@@ -59,8 +60,8 @@ export interface Service {
 /** What a service may refer to outside of the file. */
 export interface Surroundings {
   readonly variable: (name: string) => string | undefined;
-  /** Empty if there is no such file. */
-  readonly envFile: (path: string) => ReadonlyMap<string, string>;
+  /** Empty if there is no such file. Its values may use the variables of the service's `earlier` files. */
+  readonly envFile: (path: string, earlier: ReadonlyMap<string, Sourced>) => ReadonlyMap<string, string>;
   /** Another compose file. Undefined if there is no such file. */
   readonly otherFile: (path: string) => YamlValue | undefined;
 }
@@ -97,7 +98,29 @@ function fieldsOf(services: Fields, name: string, surroundings: Surroundings, de
   const bases = file ? mapOf(withLines(file, () => line).map?.get('services'), 'services') : services;
   const baseName = reference.text ?? reference.map?.get('service')?.text ?? '';
   if (!bases.has(baseName) || depth > composeLimits.depth) throw new LineProblem(line, ['{0} is not valid', 'extends']);
-  return merged({ line, map: fieldsOf(bases, baseName, surroundings, depth + 1) }, { line, map: own }).map!;
+  const ofBase: Surroundings =
+    path === undefined
+      ? surroundings
+      : { ...surroundings, otherFile: (other) => surroundings.otherFile(pathBeside(path, other)) };
+  const base = rebased(fieldsOf(bases, baseName, ofBase, depth + 1), path);
+  return merged({ line, map: base }, { line, map: own }).map!;
+}
+
+/** The paths of `env_file` in another compose file begin at that file's folder. */
+function rebased(fields: Fields, file: string | undefined): Fields {
+  const envFiles = fields.get('env_file');
+  if (file === undefined || !envFiles) return fields;
+  const moved = (item: YamlValue): YamlValue => {
+    const path = item.map?.get('path');
+    if (path) return { ...item, map: new Map([...item.map!, ['path', moved(path)]]) };
+    return item.text === undefined ? item : { ...item, text: pathBeside(file, item.text) };
+  };
+  return new Map([...fields, ['env_file', { line: envFiles.line, list: itemsOf(envFiles).map(moved) }]]);
+}
+
+/** The path that a compose file means. */
+export function pathBeside(file: string, path: string): string {
+  return /^(?:[A-Za-z]:)?[\\/]/.test(path) ? path : join(dirname(file), path);
 }
 
 function serviceOf(name: string, line: number, fields: Fields, surroundings: Surroundings): Service {
@@ -162,12 +185,15 @@ function commandText(command: YamlValue | undefined): string {
 function environmentOf(fields: Fields, { variable, envFile }: Surroundings): ReadonlyMap<string, Sourced> {
   const environment = new Map<string, Sourced>();
   for (const { text, map, line } of itemsOf(fields.get('env_file'))) {
-    for (const [name, value] of envFile(text ?? map?.get('path')?.text ?? ''))
+    if (map?.has('format'))
+      throw new LineProblem(line, ['kafka-lab does not read {0}. {1}', 'env_file.format', mergeAdvice]);
+    for (const [name, value] of envFile(text ?? map?.get('path')?.text ?? '', environment))
       environment.set(name, { value, line, variable: name, isFromFile: true });
   }
   for (const [name, entry] of entriesOf(fields.get('environment'), 'environment')) {
     const value = textOf(entry, name) ?? variable(name);
-    if (value !== undefined) environment.set(name, { value, line: entry.line, variable: name });
+    if (value === undefined) environment.delete(name);
+    else environment.set(name, { value, line: entry.line, variable: name });
   }
   return environment;
 }

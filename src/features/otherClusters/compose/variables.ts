@@ -76,20 +76,22 @@ export function tooDeep(line: number): LineProblem {
 }
 
 const assignment =
-  /^[ \t]*(?:export[ \t]+)?([\w.-]+)[ \t]*[=:][ \t]*(?:'([^']*)'|"((?:[^"\\]|\\[\s\S])*)"|([^\r\n]*))/gm;
+  /^[ \t]*(?:export[ \t]+)?([\w.-]+)[ \t]*(?:$|[=:][ \t]*(?:'([^']*)'|"((?:[^"\\]|\\[\s\S])*)"|([^\r\n]*)))/gm;
 
 /**
- * Parses `.env` or an `env_file`. A value may use the variables of `outer` and of earlier lines.
+ * Parses `.env` or an `env_file`. A value may use the variables of `outer` and of earlier lines. A name alone
+ * takes its value from `outer`.
  * @throws LineProblem
  */
 export function parseEnvFile(text: string, outer: Variables): ReadonlyMap<string, string> {
   const values = new Map<string, string>();
   const variables = new Variables((name) => outer.get(name) ?? values.get(name));
   let [line, counted, size] = [1, 0, 0];
-  for (const { 1: name, 2: literal, 3: quoted, 4: plain = '', index } of text.matchAll(assignment)) {
+  for (const { 1: name, 2: literal, 3: quoted, 4: plain, index } of text.matchAll(assignment)) {
     for (; counted < index; counted++) if (text[counted] === '\n') line++;
-    const unquoted = quoted?.replace(/\\([n"\\$])/g, unescaped) ?? plain.split(/\s#/)[0]!.trim();
-    const value = literal ?? variables.expand(unquoted, line);
+    const unquoted = quoted?.replace(/\\([n"\\$])/g, unescaped) ?? plain?.replace(/\s#.*/s, '').trim();
+    const value = literal ?? (unquoted === undefined ? outer.get(name!) : variables.expand(unquoted, line));
+    if (value === undefined) continue;
     size += value.length;
     if (size > composeLimits.bytes) throw tooLong(line);
     values.set(name!, value);

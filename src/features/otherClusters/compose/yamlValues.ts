@@ -67,7 +67,10 @@ export function parseYaml(text: string, variables: Variables): YamlValue {
       return { line, map: own };
     }
     if (!isScalar(node) || node.value === null) return { line };
-    const expanded = variables.expand(String(node.source ?? node.value), line);
+    const source = String(node.source ?? node.value);
+    // Docker reads 60_000 as a number, unless it is quoted.
+    const isNumber = node.type === 'PLAIN' && !node.tag && /^-?[1-9][\d_]*$/.test(source);
+    const expanded = isNumber ? source.replaceAll('_', '') : variables.expand(source, line);
     size += expanded.length;
     if (size > composeLimits.bytes) throw tooLong(line);
     return { line, text: expanded };

@@ -58,6 +58,7 @@ export const nearMisses: readonly NearMiss[] = [
   ['35.1', 3, 'the right partition, but no key', swap(/printf.*/, lab('produce payments a b c --partition 2'))],
   ['35.1', 4, 'a test record', after(lab('produce payments test --partition 2'))],
   ['35.1', 5, 'a stopped broker', after(lab('broker stop 3')), [2]],
+  ['35.1', 6, 'a min ISR of 3', after(set('payments', 'min.insync.replicas=3'))],
   ['35.1', 6, 'a tiny size limit', after(set('payments', tinyLimit))],
   ['35.2', 1, 'a dry run', swap('--execute', '--dry-run')],
   ['35.2', 1, 'deleted payments', after(deleteRecords('payments', 2), pay, pay, pay), [2]],

@@ -70,6 +70,15 @@ test('start --all and restart start the brokers that are down', async () => {
   expect(await refusal('broker start --all')).toContain('Without the refused ids: kafka-lab broker start 1\n');
 });
 
+test.each(['4.3-kraft', '2.8-zk'])('one port for all brokers restarts none of them with %s', async (profile) => {
+  const { lab, refusal } = await cluster(profile);
+  const restart = 'broker restart 1 2 3 --broker-config listeners=PLAINTEXT://localhost:';
+  expect(await refusal(`${restart}9092`)).toMatch(/broker 2 cannot start: port 9092 is taken.*not stopped/s);
+  await lab('assert "brokers running 1,2,3" "pay-0 leader 1"', 'broker stop 1');
+  expect(await refusal(`${restart}9192`)).toContain('port 9192 is taken');
+  await lab('assert "brokers running 2,3"');
+});
+
 test('a link repeats both commands', async () => {
   const { lab, partition, succeed } = await cluster();
   await lab('broker restart 1 2', 'broker stop 3', 'broker start --all');

@@ -34,8 +34,9 @@ export async function runShortForm(
   }
   const restart = readRestart(words);
   if (!restart) return undefined;
-  if (!succeeds(() => read((view) => requireRestartable(view, restart.ids, restart.brokerConfig)), RefusedOperation))
-    return undefined;
+  const { play } = RunningDrill.load(context);
+  const check = () => play.withSession((session) => requireRestartable(session, restart.ids, restart.brokerConfig));
+  if (!succeeds(check, RefusedOperation)) return undefined;
   const run = async (step: readonly string[]) => {
     const exitCode = await makeMove(step);
     if (exitCode !== 0) throw new CliExit(exitCode);

@@ -133,9 +133,7 @@ export class LabFolder {
     const presentPath = join(this.path, presentName);
     saveCluster(this.cluster, presentPath);
     return withFileErrors(this.path, 'read', () => {
-      const names = fileSystem()
-        .list(this.path)
-        .filter(isOwnName);
+      const names = fileSystem().list(this.path).filter(isOwnName);
       const contents = names.map((name) => [swapName(name), bytesToExport(join(this.path, name))] as const);
       fileSystem().remove(presentPath);
       const prepared = Array.from(this.preparedFiles, ([name, bytes]) => [preparedPrefix + name, bytes] as const);

@@ -102,7 +102,8 @@ export async function lint(
     for (const report of reports) printReport(context, paint, report);
   }
   const failedReports = reports.filter(({ errors }) => errors.length > 0);
-  if (failedReports.length > 0 && failedReports.every(({ isNoLab }) => isNoLab))
+  const hasDiff = failedReports.some(({ isNoLab, errors }) => !isNoLab && errors.some(isDifference));
+  if (failedReports.length > 0 && !hasDiff)
     throw new CliRefusal(['{0} of {1} files have problems', failedReports.length, files.length]);
   if (failedReports.length > 0)
     throw new CliRefusal([
@@ -116,6 +117,8 @@ export async function lint(
   );
   if (tooEasy) throw new CliRefusal(tooEasy);
 }
+
+const isDifference = ({ lines }: Finding): boolean => lines.some((line) => /^[-+] /.test(line));
 
 /** Fewer questions often show a pattern by chance. */
 const minCourseQuestions = 10;

@@ -1,4 +1,15 @@
-import { array, custom, type GenericSchema, literal, object, objectWithRest, optional, safeParse, string, unknown } from 'valibot';
+import {
+  array,
+  custom,
+  type GenericSchema,
+  literal,
+  object,
+  objectWithRest,
+  optional,
+  safeParse,
+  string,
+  unknown,
+} from 'valibot';
 import { jsonValueOf, wholeNumber } from '../../../../base/schemas';
 import { shellText } from '../../../../base/text/shell';
 import { preparedRanges } from '../../../../sim/model/preparedRecords';

@@ -6,9 +6,9 @@ import { byLearner } from '../handIns/learners';
 import type { AnswerKey } from './answerKey';
 import { learnerLegend } from './learnerColumns';
 import { canHaveMisses, type Miss, missesOf, missesTitle, missHeading, nothingMissed, repeatLine } from './misses';
+import { namesakeWarning } from './namesakes';
 import { oneLine, questionPlace, questionText, resultTexts, rightAnswerLine, shareOf } from './questionReport';
 import type { HandedInWork } from './readClass';
-import { namesakeWarning } from './namesakes';
 import { learnerTable, replayedTable, scoreTable, type Table } from './tables';
 import type { View } from './textReport';
 

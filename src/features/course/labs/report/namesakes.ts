@@ -58,7 +58,8 @@ function personsAmong(authors: readonly Author[]): readonly (readonly Author[])[
   const persons = [...byId.values()];
   for (const author of authors.filter(({ learnerId }) => learnerId === undefined)) {
     const possible = persons.filter((person) => !person.some((other) => contradicts(author, other)));
-    const person = possible.find((each) => each.some(({ runs }) => runs.some((run) => hasRun(author, run)))) ?? possible[0];
+    const person =
+      possible.find((each) => each.some(({ runs }) => runs.some((run) => hasRun(author, run)))) ?? possible[0];
     if (person) person.push(author);
     else persons.push([author]);
   }

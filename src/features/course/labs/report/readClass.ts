@@ -23,11 +23,10 @@ import {
   resultOf,
   textsInBundle,
 } from '../handIns/handIn';
+import { learnerIdIn } from '../handIns/learnerId';
 import type { ClassWork } from '../handIns/learners';
 import { type LearnerPractice, practiceInHandIn } from '../handIns/practiceState';
 import type { Grader, ReplayedResult } from '../handIns/replayedResult';
-
-import { learnerIdIn } from '../handIns/learnerId';
 import { type Author, type Namesake, namesakesAmong, type Run, runOfLab } from './namesakes';
 
 /** The work of a class, sorted by name and lab. */

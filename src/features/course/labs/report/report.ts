@@ -13,9 +13,9 @@ import { byLearner, type ClassWork } from '../handIns/learners';
 import type { Grader } from '../handIns/replayedResult';
 import { AnswerKey } from './answerKey';
 import { htmlMarker, htmlReport } from './htmlReport';
+import { namesakeWarning } from './namesakes';
 import { questionRows } from './questionReport';
 import { type HandedInWork, readClass } from './readClass';
-import { namesakeWarning } from './namesakes';
 import { csvTable, learnerCsvTable } from './tables';
 import { textParts, type View } from './textReport';
 

@@ -6,9 +6,9 @@ import { byLearner, type ClassWork } from '../handIns/learners';
 import type { AnswerKey } from './answerKey';
 import { learnerLegend } from './learnerColumns';
 import { canHaveMisses, type Miss, missesOf, missesTitle, missHeading, nothingMissed, repeatLine } from './misses';
+import { namesakeWarning } from './namesakes';
 import { indented, questionLines, type TextStyle } from './questionReport';
 import type { HandedInWork } from './readClass';
-import { namesakeWarning } from './namesakes';
 import { learnerTable, practiceTable, replayedTable, scoreTable, type Table } from './tables';
 
 /** What `--by` selects. Without it, a report has all results. */
