@@ -38,10 +38,10 @@ const finish = (answer: number) => [`lab answer ${answer}`, 'lab next', 'broker 
 
 /** Each command reads the learner's files again, as the page does after a reload. */
 const actions: readonly (readonly string[])[] = [
-  ['lab start quiz.md'],
-  ['lab start quiz.md --again'],
-  ['lab start quiz.md', ...finish(1)],
-  ['lab start quiz.md', ...finish(2)],
+  ['lab start quiz.md --yes'],
+  ['lab start quiz.md --again --yes'],
+  ['lab start quiz.md --yes', ...finish(1)],
+  ['lab start quiz.md --yes', ...finish(2)],
   ['lab quit'],
   ['lab skip'],
   ['lab next'],
@@ -60,8 +60,9 @@ test('the report never has less than the best result that the learner was shown'
     fc.asyncProperty(fc.array(fc.constantFrom(...actions), { minLength: 4, maxLength: 8 }), async (chosen) => {
       const user = new User();
       user.write('quiz.md', quiz);
+      await user.ok('kafka-lab lab start quiz.md --yes');
       let bestShown = -1;
-      for (const command of ['lab start quiz.md', ...chosen.flat()]) {
+      for (const command of chosen.flat()) {
         // A learner also types what does not apply.
         expect([0, 1, 2]).toContain((await user.run(`kafka-lab ${command}`)).exitCode);
         const { stdout, exitCode } = await user.run('kafka-lab lab status');

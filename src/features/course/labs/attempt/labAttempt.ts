@@ -4,7 +4,6 @@ import { resetStepRuns } from '../../../../storage/files/stepRuns';
 import { type Check, type CheckResult, checkResultText, evaluateCheck } from '../../../common/checks/check';
 import { writeBrokerLogs } from '../../../operations/servers/brokerLogs';
 import { type ConsoleGroup, type Hint, type Lab, type Question, questionsOf, type Step } from '../format/lab';
-import { keepBestAttempt } from '../handIns/bestAttempt';
 import {
   type KeptFile,
   markOperatorFolder,
@@ -72,7 +71,6 @@ export class LabAttempt {
     const folder = new LabFolder(home, frontMatter.id);
     folder.requireNoUserFilesToOverwrite();
     const previous = LabAttempt.find(host, home, frontMatter.id);
-    if (previous) keepBestAttempt(previous);
     const cards = previous?.progress.review ?? [];
     const oldLab = folder.lab('en');
     // Make the cluster first. If the disk is full, the files of an earlier start stay as they are.

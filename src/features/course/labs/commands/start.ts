@@ -17,6 +17,7 @@ import { labToStart } from '../catalog/attemptId';
 import { courseLabs } from '../catalog/course';
 import { bundledLab, inLanguage, isBundledLab, type LabFile } from '../catalog/labCatalog';
 import { readLab } from '../format/readLab';
+import { keepBestAttempt } from '../handIns/bestAttempt';
 import { LabError, tryFirstSetup } from '../running/preparation';
 import { type ConsentOptions, namingLineIn, requireConsent } from './consent';
 import { printLabJson } from './labJson';
@@ -82,6 +83,7 @@ export async function start(context: CliContext, name: string, options: StartOpt
     if (!allowShell && setups.length > 0 && !isBundledLab(labFile.path, context.packageFolder))
       await namingLineIn(found.path, tryFirstSetup(context, labFile.lab, labOptions));
     keepDamagedFiles(context, folder, labFile.path);
+    if (lastAttempt) keepBestAttempt(lastAttempt);
     try {
       attempt = await LabAttempt.begin(context, home, labFile.path, labFile.lab, labOptions, allowShell);
     } catch (error) {
