@@ -42,6 +42,7 @@ export function meanwhileFindings(
   before: ClusterState,
   downtimes: readonly Downtime[],
 ): readonly Finding[] {
+  if (!hasTakenTime(view, before, downtimes)) return [];
   const troubleAt = (state: PartitionState, edge: 'fromMs' | 'untilMs'): number =>
     downtimes.some((each) => each.brokerId === state.leader && !Number.isFinite(each[edge])) ? 0 : troubleOf(state);
   const passed = coursesSince(view, before, downtimes)
@@ -61,6 +62,13 @@ export function meanwhileFindings(
     findings.push({ text: [sentence, which, hasOneTime ? time : ['up to {0}', time]], tone });
   }
   return findings;
+}
+
+/** If all has happened at one moment, as in a stop, the records of 100,000 partitions need not be read. */
+function hasTakenTime(view: StoredCluster, before: ClusterState, downtimes: readonly Downtime[]): boolean {
+  const eventTimes = view.events.groupedSince(before.nextOffset).map(({ first }) => first.timeMs);
+  const edges = downtimes.flatMap(({ fromMs, untilMs }) => [fromMs, untilMs]).filter(Number.isFinite);
+  return new Set([...eventTimes, ...edges]).size > 1;
 }
 
 /** Those of the partitions that existed before the command, and still exist. */
