@@ -46,15 +46,15 @@ const forCommands = [
 const allowedImports: Readonly<Record<string, readonly string[]>> = {
   base: [],
   'base/jvm': [],
-  'base/profiles': ['base/jvm/javaTrim'],
+  'base/profiles': ['base/jvm/javaTrim', 'base/text/shell'],
   'base/protocol': [],
   'base/secrets': inBase('jvm', 'profiles', 'text/userText'),
   'base/text': ['base/jvm'],
 
-  'sim/model': [...kafkaBasics, 'base/text/phrase'],
+  'sim/model': [...kafkaBasics, ...inBase('text/phrase', 'text/shell')],
   'sim/rules': [...kafkaBasics, 'sim/model'],
   'sim/log': [...kafkaBasics, ...inSim('model', 'rules')],
-  'sim/cluster': [...kafkaBasics, ...inBase('secrets', 'text/phrase'), ...inSim('log', 'model', 'rules')],
+  'sim/cluster': [...kafkaBasics, ...inBase('secrets', 'text/phrase', 'text/shell'), ...inSim('log', 'model', 'rules')],
   'sim/coordinators': [...kafkaBasics, ...inSim('cluster', 'log', 'model', 'rules')],
   'sim/broker': [...kafkaBasics, ...inSim('cluster', 'coordinators', 'log', 'model', 'rules')],
   'sim/zookeeper': [...inBase('jvm/limit', 'profiles', 'protocol'), ...inSim('broker/host', 'cluster', 'model')],

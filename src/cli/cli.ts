@@ -10,16 +10,17 @@ import { mayReport } from '../features/common/command/hints/freePlay';
 import { printHintLine, showsHints } from '../features/common/command/hints/hint';
 import { warnOfLoss } from '../features/common/command/hints/lossWarning';
 import { localized, useLanguageForNotices, userTranslator } from '../features/common/command/language';
+import { addAnswers, answerWord } from '../features/common/command/printing/faq';
+import { manualPath } from '../features/common/command/printing/guidePage';
 import { refuseIfClosedByExam } from '../features/course/exams/closedCommands';
 import { printWaitingWork } from '../features/course/exams/waitingWork';
 import { hintAtCourseElsewhere } from '../features/course/learn/workElsewhere';
 import { refusedIdsHint, type TypedCommand } from '../features/operations/nodes/refusedIds';
 import type { Reporter } from '../features/views/changes/reporter';
 import type { OwnHelp } from '../features/waysIn/completion/commandLine';
-import { currentHost, fileSystem } from '../host/host';
+import { fileSystem } from '../host/host';
 import { ShellEndedError } from '../host/interfaces/shell';
 import { join } from '../host/paths';
-import { currentCommand } from '../host/process/commandState';
 import { tools } from '../kafka/tools/registry';
 import { RefusedOperation } from '../sim/operations/operation';
 import { languageOption } from './arguments';
@@ -33,7 +34,6 @@ import { addEnvCommand } from './env';
 import { addEventsCommand } from './events';
 import { addExamCommand } from './exam';
 import { addExplainCommand } from './explain';
-import { addAnswers, answerWord } from './faq';
 import { addFaultCommand } from './fault';
 import { namesOf } from './fittedCall';
 import { frontDoorLines, mainToolLines, shortHelpLines } from './frontDoor';
@@ -170,17 +170,11 @@ const nextSteps: readonly Phrase[] = [
   ['Help for a command: kafka-lab help COMMAND    Version: kafka-lab --version'],
 ];
 
-/** The page and a test have no folder that the user could open. */
-function manualPath({ packageFolder }: CliContext): string {
-  return currentHost().isInstalled && !currentCommand().isInner
-    ? join(packageFolder, 'docs', 'README.md')
-    : 'docs/README.md';
-}
-
 /** Only `--all` gives the whole help, whose beginning would scroll away. */
 function addMainHelp(program: Command, context: CliContext): void {
   if (!context.argv.includes('--all')) {
-    program.helpInformation = () => shortHelpLines(userTranslator(context), manualPath(context)).join('\n');
+    program.helpInformation = () =>
+      shortHelpLines(userTranslator(context), manualPath(context.packageFolder)).join('\n');
     return;
   }
   program

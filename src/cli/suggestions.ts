@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { CliContext } from '../features/common/command/context';
-import { suggestedCommand } from '../features/common/command/hints/suggestedCommand';
+import { suggested, suggestedCommand } from '../features/common/command/hints/suggestedCommand';
 import { suggestedServerHere } from '../features/common/command/hints/suggestedServer';
 import { toolNames } from '../kafka/tools/registry';
 import { fittedCall } from './fittedCall';
@@ -92,7 +92,7 @@ export function toolLine(tool: string, typed: readonly string[], context: CliCon
 /** An unclean election can lose records, so its suggestion does not name all partitions. */
 function electionLine(words: readonly string[], context: CliContext): string {
   const options = words.some((word) => /unclean/i.test(word))
-    ? 'unclean --topic TOPIC --partition 0'
-    : 'preferred --all-topic-partitions';
-  return `kafka-leader-election --bootstrap-server ${suggestedServerHere(context)} --election-type ${options}`;
+    ? ['unclean', '--topic', 'TOPIC', '--partition', '0']
+    : ['preferred', '--all-topic-partitions'];
+  return suggested`kafka-leader-election --bootstrap-server ${suggestedServerHere(context)} --election-type ${options}`;
 }

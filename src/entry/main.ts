@@ -12,6 +12,7 @@ import { programSupport } from '../host/node/shell/programSupport';
 import { processStreams } from '../host/node/terminal/processStreams';
 import type { Streams } from '../host/terminal/streams';
 import { toolOptionHelp } from '../kafka/tools/readToolCall';
+import { homeOfParentFolder } from '../storage/locations/clusterPaths';
 import { clusterHomeOfTool } from '../storage/locations/kafkaHome';
 import { answerCall, runAsProgram, runCaptured } from './commands';
 
@@ -27,7 +28,8 @@ export function main(): void {
   const argv = process.platform === 'win32' ? withCommasRestored(words, helpOf) : words;
   const language = process.env.KAFKA_LAB_TEST_LANGUAGE;
   const streams = language ? { ...processStreams, language } : processStreams;
-  const mistake = whyCallIsMistaken(name, process.argv[1] ?? '', streams);
+  const parentHome = name === 'kafka-lab' ? undefined : homeOfParentFolder();
+  const mistake = parentHome && whyCallIsMistaken(name, process.argv[1] ?? '', parentHome, streams);
   (mistake ? refuse(mistake, streams) : runAsProgram(name, argv, streams)).then(endProcess);
 }
 

@@ -63,7 +63,7 @@ export async function runTool(
     watcher?.noteLine(2, english(missingReason ?? ''));
     return 1;
   }
-  const refusal = staleAnswerRefusal(session, streams);
+  const refusal = session.hidesOverdueFailure && staleAnswerRefusal(streams);
   if (refusal) {
     output.printMessage(translate(refusal));
     return 1;

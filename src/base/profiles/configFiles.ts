@@ -1,3 +1,4 @@
+import { shellLine } from '../text/shell';
 import type { Profile } from './profile';
 import { byProfile, byRelease } from './releases';
 
@@ -214,8 +215,8 @@ export function configFiles({ toolVersion }: Profile): ReadonlyMap<string, strin
 
 /** Any valid cluster id will do, and a fixed one needs no variable. */
 const kraftStart = (file: string): readonly string[] => [
-  `kafka-storage format --standalone -t a2Fma2EtbGFiLWNvdXJzZQ -c ${file}`,
-  `kafka-server-start -daemon ${file}`,
+  shellLine`kafka-storage format --standalone -t a2Fma2EtbGFiLWNvdXJzZQ -c ${file}`,
+  shellLine`kafka-server-start -daemon ${file}`,
 ];
 
 /** The commands that start one node from these files. */

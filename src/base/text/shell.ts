@@ -12,13 +12,15 @@ export function shellText(words: readonly string[]): string {
 }
 
 function shellWord(word: string): string {
-  if (/^[\w@%+=:,./-]+$/.test(word)) return word;
-  if (!/[\u0000-\u001f\u007f]/u.test(word)) return shellQuote(word);
+  // zsh replaces a word that begins with = by the path of a program.
+  if (/^(?!=.)[\w@%+=:,./-]+$/.test(word)) return word;
+  // Inside single quotes, fish reads a backslash as an escape before another one or before the closing quote.
+  if (!/[\u0000-\u001f\u007f]/u.test(word)) return `'${word.replaceAll(/'|\\(?=['\\]|$)/g, "'\\$&'")}'`;
   const escaped = [...word].map((character) => {
     const code = character.codePointAt(0)!;
-    // A control character becomes an escape with three octal digits.
-    if (code < 0x20 || code === 0x7f) return `\\${code.toString(8).padStart(3, '0')}`;
-    return character === '\\' || character === "'" ? `\\${character}` : character;
+    // An escape with three octal digits cannot end the quotes, even in a shell that does not know them.
+    if (code < 0x20 || code === 0x7f || character === "'") return `\\${code.toString(8).padStart(3, '0')}`;
+    return character === '\\' ? '\\\\' : character;
   });
   return `$'${escaped.join('')}'`;
 }
@@ -34,4 +36,35 @@ export function windowsQuote(word: string): string {
 /** Joins words into a command line for cmd and PowerShell. */
 export function windowsText(words: readonly string[]): string {
   return words.map((word) => (/^[\p{L}\p{N}_+=:./\\-]+$/u.test(word) ? word : windowsQuote(word))).join(' ');
+}
+
+/** A value in the template of a command. It stays within one word, and a list gives a word for each entry. */
+export type CommandValue = string | number | readonly (string | number)[];
+
+/**
+ * Builds a command line from a template. The template's own text stays as it is, and each word with a value is quoted.
+ * @param join quotes words for one kind of shell
+ */
+export function filledCommand(
+  texts: readonly string[],
+  values: readonly CommandValue[],
+  join: (words: readonly string[]) => string,
+): string {
+  const valueMark = '\0';
+  const remaining = [...values];
+  const filled = (word: string): string => {
+    const value = remaining[0];
+    if (word === valueMark && typeof value === 'object') return join((remaining.shift() as typeof value).map(String));
+    return join([word.replaceAll(valueMark, () => String(remaining.shift()))]);
+  };
+  const words = texts.join(valueMark).split(' ');
+  return words
+    .map((word) => (word.includes(valueMark) ? filled(word) : word))
+    .filter((word) => word !== '')
+    .join(' ');
+}
+
+/** The tag of a command for a POSIX shell, such as our own. A command that a user reads has the tag `suggested`. */
+export function shellLine(texts: TemplateStringsArray, ...values: readonly CommandValue[]): string {
+  return filledCommand(texts, values, shellText);
 }

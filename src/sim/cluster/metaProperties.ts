@@ -1,3 +1,4 @@
+import { shellLine } from '../../base/text/shell';
 import type { ClusterNode } from '../model/cluster';
 import { isController } from '../model/liveness';
 import { allDirsOf, metadataDirOf } from '../model/logDirs';
@@ -105,11 +106,11 @@ export function formatCommand(
   node: NodeDescription,
   { unformatted }: StorageProblem,
 ): string {
-  const ignoreOption = unformatted === 'some' ? ' --ignore-formatted' : '';
+  const ignoreOption = unformatted === 'some' ? ['--ignore-formatted'] : [];
   // A controller must join the other voters. Without any, it must begin the quorum, also after losing its disk.
-  const quorumOption = voters(view).some(({ id }) => id !== node.id) ? ' --no-initial-controllers' : ' --standalone';
-  const joinOption = isController(node) && !node.properties['controller.quorum.voters'] ? quorumOption : '';
-  return `kafka-storage format -t ${view.clusterId} -c ${file}${ignoreOption}${joinOption}`;
+  const quorumOption = voters(view).some(({ id }) => id !== node.id) ? '--no-initial-controllers' : '--standalone';
+  const joinOption = isController(node) && !node.properties['controller.quorum.voters'] ? [quorumOption] : [];
+  return shellLine`kafka-storage format -t ${view.clusterId} -c ${file} ${ignoreOption} ${joinOption}`;
 }
 
 /** At its start, a node reads its directory id from meta.properties in the directory of its metadata log. */

@@ -1,4 +1,5 @@
 import { type Message, nodePhrase, offering, verbatim } from '../../base/text/phrase';
+import { shellLine } from '../../base/text/shell';
 import type { ClusterNode } from '../model/cluster';
 import { controllerProfile } from '../model/controllerProfile';
 import { brokerSetting } from '../model/effectiveConfig';
@@ -212,7 +213,7 @@ function formatAdvice(turn: Turn, node: ClusterNode, problem: StorageProblem): M
   if (problem.unformatted === 'none')
     return ['Replace the disk with an empty one: kafka-lab fault lose-disk {0} --unformatted', id];
   const file = `server-${id}.properties`;
-  const config = `kafka-lab ${role === 'controller' ? role : 'broker'} config ${id} > ${file}`;
+  const config = shellLine`kafka-lab ${role === 'controller' ? role : 'broker'} config ${id} > ${file}`;
   return ['Format it: {0}, then {1}', config, formatCommand(turn, file, node, problem)];
 }
 

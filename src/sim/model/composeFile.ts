@@ -1,5 +1,6 @@
 import { lastZooKeeperProfile } from '../../base/profiles/profiles';
 import type { Message, Phrase } from '../../base/text/phrase';
+import { shellLine } from '../../base/text/shell';
 
 // What is stored about a compose file has no sentences. This file gives the sentence for each stored cause.
 
@@ -114,7 +115,7 @@ export function olderImageAdvice(initCommand: string): Message {
 /** `kafka-lab migrate` edits the settings of the nodes, which a compose file would overwrite. */
 export const composeMigrationMessage: Message = [
   'kafka-lab cannot migrate a compose file to KRaft. To try a migration, run this in an empty folder: {0}, then {1}',
-  `kafka-lab init --profile ${lastZooKeeperProfile}`,
+  shellLine`kafka-lab init --profile ${lastZooKeeperProfile}`,
   'kafka-lab migrate next',
 ];
 

@@ -1,4 +1,5 @@
 import { nodePhrase, offering } from '../../base/text/phrase';
+import { shellLine } from '../../base/text/shell';
 import type { SimulatedDir } from '../cluster/disks/tree';
 import { dirsWithFault, endDirFaults } from '../cluster/fullDisks';
 import { cancelMovesOfDir, failDir } from '../cluster/replicaDirs';
@@ -59,7 +60,7 @@ export function removeKafkaDirs(turn: Turn, dirs: readonly SimulatedDir[]): void
 function removeDirsOf(turn: Turn, node: ClusterNode, paths: readonly string[]): void {
   const { id, role } = node;
   if (hasProcess(node)) {
-    const stop = offering('outage', `kafka-lab ${role === 'controller' ? 'controller' : 'broker'} stop ${id}`);
+    const stop = offering('outage', shellLine`kafka-lab ${role === 'controller' ? 'controller' : 'broker'} stop ${id}`);
     throw new RefusedOperation(['{0} is running, and uses {1}. First run: {2}', nodePhrase(role, id), paths[0]!, stop]);
   }
   const isUnformatted = metadataDirOf(node) !== undefined;

@@ -2,6 +2,7 @@ import { hasOldEffect } from '../../base/oldEffects';
 import type { ProfileId } from '../../base/profiles/profile';
 import { profiles } from '../../base/profiles/profiles';
 import { offering } from '../../base/text/phrase';
+import { shellLine } from '../../base/text/shell';
 import type { Waiting } from '../../base/waiting';
 import { withoutWait } from '../../base/waiting';
 import { startNode, stopNode } from '../cluster/nodes';
@@ -235,7 +236,10 @@ function requireNoMigrationZnode(view: ClusterView): void {
     throw new RefusedOperation([
       '{0} {1}',
       ['The znode /migration exists. If it is from an earlier attempt, Kafka skips the copy and deletes the topics.'],
-      ['Delete it first: {0}', `zookeeper-shell localhost:${zooKeeperPort}${clusterChroot(view)} deleteall /migration`],
+      [
+        'Delete it first: {0}',
+        shellLine`zookeeper-shell localhost:${zooKeeperPort}${clusterChroot(view)} deleteall /migration`,
+      ],
     ]);
 }
 

@@ -1,5 +1,6 @@
 import { settingIn } from '../../base/profiles/settingValues';
 import { type Message, offering } from '../../base/text/phrase';
+import { shellLine } from '../../base/text/shell';
 import type { Waiting } from '../../base/waiting';
 import { checkServerProperties } from '../cluster/configs/checkServerProperties';
 import { hasQuorum } from '../cluster/kraft/quorum';
@@ -179,7 +180,11 @@ export function changedProperties(
     if (fixedConfigs.some((each) => each.test(name)))
       throw new RefusedOperation(['kafka-lab cannot change {0} of an existing broker', name]);
     if (!catalog.broker.has(name) && !name.startsWith('listener.name.') && changes[name] !== '')
-      throw new RefusedOperation(['{0} is not a setting of brokers. Look for it with: kafka-lab explain {0}', name]);
+      throw new RefusedOperation([
+        '{0} is not a setting of brokers. Look for it with: {1}',
+        name,
+        shellLine`kafka-lab explain ${name}`,
+      ]);
   }
   // The new values may contain the placeholders {id} and {port}. The placeholder {voters} is replaced with nothing.
   const merged = Object.entries({ ...broker.properties, ...fillPlaceholders(changes, broker, /* voters */ '') });

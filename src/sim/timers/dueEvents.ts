@@ -10,6 +10,7 @@ import { transactionEvents } from '../coordinators/transactionEvents';
 import { copyReplicas, nextCopyMs } from '../log/dirMoves';
 import { fetchNewestWrites } from '../log/fastLoads';
 import { catchUpEndMs } from '../model/catchUp';
+import { type DueCause, lagTimers } from '../model/causes';
 import { controllerProfile } from '../model/controllerProfile';
 import { controllerSetting, decidingController } from '../model/effectiveConfig';
 import { canCatchUp, isBroker } from '../model/liveness';
@@ -57,6 +58,14 @@ export function dueEvents(view: ClusterView, untilMs = Number.POSITIVE_INFINITY)
   return events
     .filter(({ atMs }) => !Number.isNaN(atMs))
     .sort((a, b) => (a.atMs < b.atMs ? -1 : Number(a.atMs > b.atMs)));
+}
+
+/** The time at which the cluster notices the next failure of a node, a link or a follower. Undefined without one. */
+export function nextNoticeMs(view: ClusterView): number | undefined {
+  const areAllRunning = view.nodes().every(({ process }) => process === 'running');
+  if (areAllRunning && view.faults().length === 0 && view.cuts().length === 0) return undefined;
+  const noticing: readonly DueCause['rule'][] = ['session-expired', 'controller-lost', ...lagTimers];
+  return dueEvents(view, view.nowMs).find(({ cause }) => noticing.includes(cause.rule))?.atMs;
 }
 
 function quorumElections(view: ClusterView): readonly DueEvent[] {

@@ -1,4 +1,5 @@
 import type { Message } from '../../base/text/phrase';
+import { shellLine } from '../../base/text/shell';
 import type { FailureKind } from '../../features/advice/tolerance/terms';
 import { Command } from '../lesson/commands';
 import { CourseCard } from '../lesson/course';
@@ -43,7 +44,7 @@ export function FailureTable({ partition }: { readonly partition: string }) {
       <p>{translate(['The numbers are for acks=all, and count only brokers. This command says what helps most:'])}</p>
       {/* A narrow window has room for the terminal only without this page. */}
       <div class="site-stack" onClickCapture={closeAccident}>
-        <Command command={`kafka-lab tolerance ${partition}`} />
+        <Command command={shellLine`kafka-lab tolerance ${partition}`} />
       </div>
       <CourseCard />
     </div>

@@ -1,3 +1,4 @@
+import { shellLine } from '../../base/text/shell';
 import { translate } from '../page/preferences';
 import { runInTerminal } from '../terminal/page/openTerminals';
 import { HandInForm, RunButton } from './commands';
@@ -19,7 +20,7 @@ export function ExamView({ exam: { title, language, task } }: { readonly exam: E
                 type="button"
                 class="site-choice"
                 aria-pressed={task.answer === index + 1}
-                onClick={() => runInTerminal(`kafka-lab exam answer ${index + 1}`)}
+                onClick={() => runInTerminal(shellLine`kafka-lab exam answer ${index + 1}`)}
               >
                 {index + 1}. <InlineText text={choice} />
               </button>

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import type { Message } from '../../base/text/phrase';
+import { shellLine } from '../../base/text/shell';
 import { largePane } from '../frame/largePane';
 import { translate } from '../page/preferences';
 import { Folded, HandInForm, RunButton, StepBar } from './commands';
@@ -166,7 +167,7 @@ function StepButtons({ step, command, isPlaying }: StepButtonsProps) {
       )}
       {!lacksAnswer(step) && (
         <RunButton
-          command={`kafka-lab lab ${isPlaying ? 'next' : awaits}`}
+          command={shellLine`kafka-lab lab ${isPlaying ? 'next' : awaits}`}
           label={[awaits === 'check' && !isPlaying ? 'Check' : 'Next step']}
           look={hasCommand || isPlaying ? undefined : 'primary'}
         />

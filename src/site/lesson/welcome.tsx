@@ -1,4 +1,5 @@
 import type { Message } from '../../base/text/phrase';
+import { shellLine } from '../../base/text/shell';
 import { replaceCluster, safeguardTexts } from '../files/transfers';
 import { engine } from '../page/engineClient';
 import { showNotice } from '../page/notices';
@@ -20,7 +21,7 @@ export function Welcome({ cluster }: { readonly cluster: OwnCluster }) {
       {detourLength > 0 && (
         <div class="site-actions">
           <RunButton
-            command={`kafka-lab undo ${detourLength}`}
+            command={shellLine`kafka-lab undo ${detourLength}`}
             label={['Undo, and go back to the story']}
             look="primary"
           />

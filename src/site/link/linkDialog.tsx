@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { type Phrase, verbatim } from '../../base/text/phrase';
+import { shellLine } from '../../base/text/shell';
 import { Dialog } from '../page/dialog';
 import { engine, restartEngine } from '../page/engineClient';
 import { removeNotice, showNotice } from '../page/notices';
@@ -127,7 +128,7 @@ function announce(warnings: string, received: Received | undefined): void {
 
 function leave({ kind }: Received): void {
   removeNotice(linkNoticeId);
-  runInTerminal(`kafka-lab ${kind} quit`);
+  runInTerminal(shellLine`kafka-lab ${kind} quit`);
 }
 
 interface LinkFormProps {

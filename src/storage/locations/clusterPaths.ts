@@ -214,3 +214,13 @@ function mayExist(path: string): boolean {
     return (error as SystemError).code !== 'ENOTDIR';
   }
 }
+
+/** The home that commands use only because they have found it in a parent folder. */
+export function homeOfParentFolder(): string | undefined {
+  if (currentCommand().environment.KAFKA_LAB_HOME) return undefined;
+  // The command itself reports a working directory that was deleted.
+  return unlessFailed(() => {
+    const home = baseHome();
+    return home === absolutePath(homeFolderName) ? undefined : home;
+  });
+}

@@ -45,6 +45,8 @@ const withoutWarnings = [
   // They name the loss themselves.
   'features/advice/explain/hints/reasons/uncleanSetting.ts',
   'features/views/status/compose/editedContainers.ts',
+  // The error names the ways to let a script's time pass.
+  'features/common/command/scripts/realSleep.ts',
   // What to type in place of a program that is not simulated
   'features/waysIn/shell/missingPrograms.ts',
   'features/operations/clock/scriptDate.ts',

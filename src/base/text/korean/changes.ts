@@ -21,8 +21,7 @@ export const changeSentences = {
   'broker {0} reads server.properties only when it starts. Stop it first: kafka-lab broker stop {0}':
     '브로커 {0}{은/는} 시작할 때만 server.properties를 읽습니다. 먼저 종료하세요: kafka-lab broker stop {0}',
   'kafka-lab cannot change {0} of an existing broker': 'kafka-lab에서는 기존 브로커의 {0} 설정을 바꿀 수 없습니다',
-  '{0} is not a setting of brokers. Look for it with: kafka-lab explain {0}':
-    '{0}{은/는} 브로커 설정이 아닙니다. 찾아보기: kafka-lab explain {0}',
+  '{0} is not a setting of brokers. Look for it with: {1}': '{0}{은/는} 브로커 설정이 아닙니다. 찾아보기: {1}',
   'broker {0} cannot start: {1}': '브로커 {0}{을/를} 시작할 수 없습니다: {1}',
   "You can read the quorum's log only after the brokers have moved to KRaft: kafka-lab migrate next":
     '쿼럼의 로그는 브로커까지 KRaft 모드가 된 뒤에 읽을 수 있습니다: kafka-lab migrate next',

@@ -102,8 +102,7 @@ export const explainSentences = {
     '로그가 이 오프셋에 도달하기 전에는 컨슈머가 auto.offset.reset을 따릅니다.',
   '-{0} (ahead of the log)': '-{0} (로그보다 앞섬)',
   '{0}, and {1} ahead of the log': '{0}, 로그보다 {1} 앞섬',
-  'More offsets with problems: {0} (kafka-lab explain {1})':
-    '문제가 있는 오프셋이 {0}개 더 있습니다(kafka-lab explain {1})',
+  'More offsets with problems: {0} ({1})': '문제가 있는 오프셋이 {0}개 더 있습니다({1})',
   'State {0}, {1}, lag {2}.': '상태 {0}, {1}, Lag {2}.',
 
   // The last command.

@@ -131,8 +131,8 @@ export const fileSentences = {
   'The output of {0} differs. {1}': '{0}의 출력이 파일과 다릅니다. {1}',
   '{0} is a translation and uses the commands of {1}. Run that file with --update':
     '{0}{은/는} 번역본이며 {1}의 명령을 사용합니다. 원본을 --update와 함께 실행하세요',
-  '{0} has other blocks than {1}: write them by hand, then: kafka-lab lab lint {0}':
-    '{0}의 블록이 {1}{과/와} 다릅니다. 직접 고친 뒤 검사하세요: kafka-lab lab lint {0}',
+  '{0} has other blocks than {1}: write them by hand, then: {2}':
+    '{0}의 블록이 {1}{과/와} 다릅니다. 직접 고친 뒤 검사하세요: {2}',
   '{0} of {1} labs have problems. {2}': '실습 {1}개 중 {0}개에 문제가 있습니다. {2}',
   'There is no file {0}. See the labs with: kafka-lab lab list':
     '파일 {0}{이/가} 없습니다. 실습 목록 보기: kafka-lab lab list',
@@ -155,12 +155,11 @@ export const fileSentences = {
   '{0} is not a hand-in': '{0}{은/는} 제출 파일이 아닙니다',
   'There is no hand-in. A learner writes one with: kafka-lab lab hand-in':
     '제출 파일이 없습니다. 학습자가 이 명령으로 만듭니다: kafka-lab lab hand-in',
-  '{0}:{1}: {2}. See all with: kafka-lab lab lint {0}': '{0}:{1}: {2}. 모든 문제 보기: kafka-lab lab lint {0}',
+  '{0}:{1}: {2}. See all with: {3}': '{0}:{1}: {2}. 모든 문제 보기: {3}',
   '{0} cannot be the name of a lab: use lowercase letters, digits and -':
     '{0}{은/는} 실습 이름으로 쓸 수 없습니다. 영문 소문자, 숫자, -만 쓰세요',
   'There is a file {0} already': '파일 {0}{이/가} 이미 있습니다',
-  'Wrote {0}. Change it, then check it: kafka-lab lab lint {0} --yes':
-    '{0}{을/를} 만들었습니다. 내용을 고친 뒤 검사하세요: kafka-lab lab lint {0} --yes',
+  'Wrote {0}. Change it, then check it: {1}': '{0}{을/를} 만들었습니다. 내용을 고친 뒤 검사하세요: {1}',
 
   // verify.
   'Failed checks: {0} of {1}. The file is damaged, or kafka-lab has a bug. Report it with the output of: {2}':

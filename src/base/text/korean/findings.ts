@@ -178,8 +178,8 @@ export const findingSentences = {
   'The leader refuses acks=all: the ISR of {0} has {1}, but min.insync.replicas requires {2}.':
     '리더가 acks=all 쓰기를 거부합니다. {0}의 ISR에 있는 것은 {1}인데, min.insync.replicas는 {2}입니다.',
   'The cause for {0}:': '{0}의 원인:',
-  '{0} The topic exists, and keeps its replicas: kafka-lab explain {1}-0':
-    '{0} 토픽이 이미 있어서 파일을 고쳐도 레플리카는 그대로입니다: kafka-lab explain {1}-0',
+  '{0} The topic exists, and keeps its replicas: {1}':
+    '{0} 토픽이 이미 있어서 파일을 고쳐도 레플리카는 그대로입니다: {1}',
   'No controller can be elected, because these lack controller.quorum.voters: {0}. A static quorum needs it.':
     '정적 쿼럼에 필요한 controller.quorum.voters가 다음 노드에 없어서 컨트롤러를 선출할 수 없습니다: {0}',
   'the running controllers lack controller.quorum.voters, which a static quorum needs':

@@ -1,4 +1,5 @@
 import { joinPhrases, nodePhrase, offering, type Phrase } from '../../../base/text/phrase';
+import { shellLine } from '../../../base/text/shell';
 import { atOnce } from '../../../base/waiting';
 import { voters } from '../../../sim/cluster/kraft/quorum';
 import { killNode, startNode, stopNode } from '../../../sim/cluster/nodes';
@@ -155,8 +156,8 @@ export function restartBrokers(
   const running = session.read((view) => view.nodes().filter((node) => isBroker(node) && node.process === 'running'));
   if (running.length === 0) {
     const first = session.read((view) => view.nodes().find(isBroker));
-    const verb = first?.process === 'paused' ? 'fault resume' : 'broker start';
-    const command = offering('recovery', first ? `kafka-lab ${verb} ${first.id}` : 'kafka-server-start FILE');
+    const verb = first?.process === 'paused' ? ['fault', 'resume'] : ['broker', 'start'];
+    const command = offering('recovery', first ? shellLine`kafka-lab ${verb} ${first.id}` : 'kafka-server-start FILE');
     throw new CliRefusal(['No broker is running. Start one: {0}', command]);
   }
   const ids = running.map(({ id }) => id).sort((one, other) => one - other);

@@ -26,7 +26,7 @@ export async function assertChecks(
   const translate = forLearner(userTranslator(context));
   const checks = parseChecks(texts);
   const session = context.open();
-  const refusal = staleAnswerRefusal(session, context.streams);
+  const refusal = session.hidesOverdueFailure && staleAnswerRefusal(context.streams);
   if (refusal) throw new CliRefusal(refusal);
   const verdicts = session.read((view) => checks.map((check) => evaluateCheck(view, check)));
   const failed = verdicts.filter(({ passed }) => !passed);

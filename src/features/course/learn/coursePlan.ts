@@ -1,4 +1,5 @@
 import type { Message } from '../../../base/text/phrase';
+import { shellLine } from '../../../base/text/shell';
 import { escapeControls } from '../../../base/text/visible';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { latestLab } from '../../../storage/files/labProgress';
@@ -54,7 +55,7 @@ export const anyDrill: Offer = { kind: 'drill', title: ['Start a random drill'],
 export const firstDrillOffer: Offer = {
   kind: 'drill',
   title: ['Start your first drill: find the cause of an incident'],
-  command: `kafka-lab drill start ${firstDrill.name}`,
+  command: shellLine`kafka-lab drill start ${firstDrill.name}`,
 };
 
 /** A text that the prompt and the menu offer. It is no work, so it is never the `next` of a plan. */
@@ -149,7 +150,7 @@ function labOffer(listed: ListedLab): Offer {
 function activeOffer(context: CliContext, labs: readonly ListedLab[]): Offer | undefined {
   const activity = activityIn(context.home);
   if (!activity.isUnfinished()) return undefined;
-  const shown = { command: `kafka-lab ${activity.verbs().goal}`, isUnfinished: true };
+  const shown = { command: shellLine`kafka-lab ${activity.verbs().goal!.split(' ')}`, isUnfinished: true };
   const kind = activity.assessment?.();
   if (kind) return { ...shown, kind, title: [kind === 'exam' ? 'Continue the exam' : 'Continue the drill'] };
   const attempt = activity.labId && LabAttempt.find(context, context.home, activity.labId);

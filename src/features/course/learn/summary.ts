@@ -1,4 +1,5 @@
 import type { Message, Translator } from '../../../base/text/phrase';
+import { suggested } from '../../common/command/hints/suggestedCommand';
 import type { ListedLab } from '../labs/catalog/listedLab';
 import { anyDrill, type CoursePlan, firstDrillOffer, nameOf, progressSentences } from './coursePlan';
 
@@ -40,7 +41,7 @@ function missed({ progress }: CoursePlan, core: readonly ListedLab[]): readonly 
   const wrongAnswers = core.flatMap((each) => each.progress?.review ?? []).filter((card) => card.rightInARow === 0);
   const lines: Message[] = [];
   if (withSkips.length > 0) {
-    const again = `kafka-lab lab start ${withSkips[0]} --again`;
+    const again = suggested`kafka-lab lab start ${withSkips[0]!} --again`;
     lines.push(['Labs with skipped steps: {0}. Repeat one: `{1}`', withSkips.join(', '), again]);
   }
   if (wrongAnswers.length > 0)

@@ -7,6 +7,7 @@ import {
   setActiveLink,
 } from '../../../storage/locations/clusterPaths';
 import { type CliContext, CliRefusal } from '../../common/command/context';
+import { suggested } from '../../common/command/hints/suggestedCommand';
 import { localized, userLanguage, userTranslator } from '../../common/command/language';
 import { confirm } from '../../common/command/printing/ask';
 import { printWrapped } from '../../common/command/printing/output';
@@ -50,7 +51,7 @@ export async function open(
     return printWayBack(context, name);
   }
   context.out('');
-  return printWrapped(context, ['Return to your own work: {0}', `kafka-lab ${link.kind} quit`]);
+  return printWrapped(context, ['Return to your own work: {0}', suggested`kafka-lab ${link.kind} quit`]);
 }
 
 async function requireConsent(

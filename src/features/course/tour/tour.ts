@@ -2,6 +2,7 @@ import { parse } from 'yaml';
 import type { ProfileId } from '../../../base/profiles/profile';
 import { wrapWords } from '../../../base/text/columns';
 import { type Translations, translationOf } from '../../../base/text/language';
+import { shellLine } from '../../../base/text/shell';
 import { fittedOutput } from '../../../base/text/tabs';
 import { inScratchFolder } from '../../../host/files/scratchFolder';
 import { currentHost, fileSystem } from '../../../host/host';
@@ -97,9 +98,9 @@ export async function runTour(
   });
   const needsPath = currentHost().isInstalled && !areOwnCommandsOnPath();
   // Without the option, the next command would follow the locale again.
-  const languageOption = context.chosenLanguage === undefined ? '' : ` --lang ${context.chosenLanguage}`;
+  const language = context.chosenLanguage === undefined ? [] : ['--lang', context.chosenLanguage];
   printParagraph([translate(['How many failures do safer settings survive? See:']), '']);
-  const tolerance = `kafka-lab tolerance --replication-factor 3 --config min.insync.replicas=2${languageOption}`;
+  const tolerance = shellLine`kafka-lab tolerance --replication-factor 3 --config min.insync.replicas=2 ${language}`;
   for (const line of new ShownCommands().lines(tolerance, columns - continuationColumns)) context.out(`    ${line}`);
   context.out('');
   if (isAtEnd && isStepwise && canOfferShell() && (await wantsCourse(context))) return openCourse();
@@ -112,9 +113,9 @@ export async function runTour(
   );
   context.out('');
   if (needsPath) context.out(`    ${pathCommand(context)}`);
-  context.out(`    kafka-lab learn${languageOption}`);
+  context.out(`    ${shellLine`kafka-lab learn ${language}`}`);
   context.out('');
-  context.out(translate(['Or create your own cluster: {0}', `kafka-lab init${languageOption}`]));
+  context.out(translate(['Or create your own cluster: {0}', shellLine`kafka-lab init ${language}`]));
 }
 
 async function wantsCourse(context: CliContext): Promise<boolean> {

@@ -7,6 +7,7 @@ import { type Command, printError, printLines } from '../../../host/shell/contex
 import { CommandError, usageExitCode } from '../../../host/shell/errors';
 import { jobBuiltins } from '../../../host/shell/jobs';
 import type { Container } from '../../../sim/model/containers';
+import { suggested } from '../../common/command/hints/suggestedCommand';
 
 type Localize = (message: Message) => string;
 
@@ -26,7 +27,7 @@ function kill({ name }: Container, localize: Localize): Command {
     if (/^-(?:S )?0 /.test(signal)) return 0;
     const verb = /STOP|19/.test(signal) ? 'pause' : 'stop';
     const message = ['kafka-lab does not simulate {0}', 'kill 1'] as const;
-    throw new CommandError(localize(['{0}. For a similar effect: {1}', message, `docker ${verb} ${name}`]));
+    throw new CommandError(localize(['{0}. For a similar effect: {1}', message, suggested`docker ${verb} ${name}`]));
   };
 }
 

@@ -17,6 +17,7 @@ import { jmxAdvice } from '../../../sim/model/composeFile';
 import { type Container, signalCodes } from '../../../sim/model/containers';
 import type { CliContext } from '../../common/command/context';
 import { printHintLine } from '../../common/command/hints/hint';
+import { suggested } from '../../common/command/hints/suggestedCommand';
 import { localized } from '../../common/command/language';
 import { shellClocks } from '../../common/command/scripts/shellClock';
 import { shellDisks } from '../../common/command/scripts/shellDisks';
@@ -213,7 +214,7 @@ export class ContainerShell {
   }
 
   private get removalAdvice(): string {
-    const command = `kafka-lab fault lose-disk ${this.container.nodeId}`;
+    const command = suggested`kafka-lab fault lose-disk ${this.container.nodeId!}`;
     return this.localized(["a container cannot remove Kafka's files. Outside of it, use: {0}", command]);
   }
 

@@ -3,6 +3,7 @@ import { isZooKeeper } from '../../../sim/cluster/containers/storedProject';
 import { type Container, networksOf } from '../../../sim/model/containers';
 import { connectContainer, disconnectContainer, isCutOff } from '../../../sim/operations/containers';
 import { CliRefusal } from '../../common/command/context';
+import { suggested } from '../../common/command/hints/suggestedCommand';
 import { type DockerCall, requireSimulated } from './call';
 import { daemonError } from './lifecycle';
 import { notSimulated } from './refusals';
@@ -52,7 +53,7 @@ export function changeConnection(call: DockerCall): number {
   if (isMember && !isOneCut(call, container))
     throw notSimulated(
       `${title} ${network} ${name}`,
-      `kafka-lab fault ${isConnect ? 'clear' : `cut ${container.nodeId ?? 'ID'} PEER`}`,
+      suggested`kafka-lab fault ${isConnect ? ['clear'] : ['cut', container.nodeId ?? 'ID', 'PEER']}`,
     );
   context.open().change(cause, (turn) => {
     const isConnected = isMember && !isCutOff(turn, container);

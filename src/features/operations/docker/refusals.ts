@@ -1,6 +1,7 @@
 import { type Message, offering, type Phrase } from '../../../base/text/phrase';
 import type { Project } from '../../../sim/model/containers';
 import { CliRefusal } from '../../common/command/context';
+import { suggested } from '../../common/command/hints/suggestedCommand';
 
 /** What to type in place of a refused line. A pattern matches the words after "docker" or "docker compose". */
 const substitutes: readonly (readonly [RegExp, Phrase])[] = [
@@ -38,8 +39,11 @@ export function withToolsContainer({ containers }: Project, message: Message): M
   );
   const found = withTools.find(({ state }) => state === 'running') ?? withTools[0];
   if (!found) return message;
-  const enter = `docker exec -it ${found.name} bash`;
-  const command = found.state === 'running' ? enter : offering('outage', `docker compose up -d && ${enter}`);
+  const enter = suggested`docker exec -it ${found.name} bash`;
+  const command =
+    found.state === 'running'
+      ? enter
+      : offering('outage', suggested`docker compose up -d && docker exec -it ${found.name} bash`);
   return ["{0}. For Kafka's tools, use: {1}", message, command];
 }
 

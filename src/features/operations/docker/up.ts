@@ -30,6 +30,7 @@ import { SeededRandom } from '../../../storage/sessions/seededRandom';
 import { stretchesLostInFreshStart, stretchesMetaName } from '../../../storage/sessions/stretches';
 import { CliRefusal } from '../../common/command/context';
 import { printHintLine } from '../../common/command/hints/hint';
+import { suggested } from '../../common/command/hints/suggestedCommand';
 import { localized } from '../../common/command/language';
 import { createPlannedCluster, planOf, startPlanned } from '../../otherClusters/compose/applyProject';
 import { withDependencies } from '../../otherClusters/compose/composeFiles';
@@ -235,7 +236,7 @@ function replaceCluster(
     if (!isLikeInit || earlier.length > 0) session.store.setMeta(stretchesMetaName, stretchesLostInFreshStart);
   });
   if (snapshotName === undefined) return;
-  const command = `kafka-lab snapshot restore ${snapshotName}`;
+  const command = suggested`kafka-lab snapshot restore ${snapshotName}`;
   context.err(
     localized(context, ['kafka-lab: this is a new, empty cluster. To return to the previous one: {0}', command]),
   );

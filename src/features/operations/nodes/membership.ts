@@ -12,6 +12,7 @@ import type { Role } from '../../../sim/operations/operation';
 import { zooKeeperNotes } from '../../../sim/story/zooKeeperFailure';
 import { type CliContext, CliRefusal, causeOf } from '../../common/command/context';
 import { needsShellNote, usesWindowsShell } from '../../common/command/hints/shownCommands';
+import { suggested } from '../../common/command/hints/suggestedCommand';
 import { suggestedServer } from '../../common/command/hints/suggestedServer';
 import { localized } from '../../common/command/language';
 import { failedStartNotes } from './processes';
@@ -67,8 +68,8 @@ export function addNewController(context: CliContext): void {
     localized(context, [
       'Controller {0} follows the quorum. To let it vote: {1}, then {2}',
       id,
-      `kafka-lab controller config ${id} > ${file}`,
-      `kafka-metadata-quorum --bootstrap-server ${server} --command-config ${file} add-controller`,
+      suggested`kafka-lab controller config ${id} > ${file}`,
+      suggested`kafka-metadata-quorum --bootstrap-server ${server} --command-config ${file} add-controller`,
     ]),
   );
   if (usesWindowsShell()) context.out(localized(context, needsShellNote));

@@ -13,6 +13,7 @@ import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { closeSessions, isReplayed } from '../../../storage/sessions/openSessions';
 import { stretchesLostInFreshStart, stretchesMetaName } from '../../../storage/sessions/stretches';
 import { currentActivity } from '../../common/activity/current';
+import { suggested } from '../../common/command/hints/suggestedCommand';
 import { printHint, type ScriptContext } from './scriptContext';
 
 // A history describes one cluster, so a fresh start needs a new file. That file inherits the formatted directories,
@@ -71,7 +72,7 @@ export function switchCluster(
     printHint(script, ['this directory belongs to an earlier cluster, which is back now']);
   }
   if (old.isEmpty) return true;
-  const command = `kafka-lab snapshot restore ${old.snapshot}`;
+  const command = suggested`kafka-lab snapshot restore ${old.snapshot}`;
   printHint(
     script,
     restored === undefined

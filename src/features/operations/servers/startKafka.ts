@@ -26,6 +26,7 @@ import { closeSessions } from '../../../storage/sessions/openSessions';
 import { noticeRemovedDirs } from '../../common/command/cluster/markedDirs';
 import { missingMajority } from '../../common/command/cluster/missingMajority';
 import { printHintLine, showsHints } from '../../common/command/hints/hint';
+import { suggested } from '../../common/command/hints/suggestedCommand';
 import { localized } from '../../common/command/language';
 import { readerOf } from '../../views/logs';
 import { waitForOtherServer, waitTimeoutMs } from './awaitedServer';
@@ -120,7 +121,7 @@ function hintAtKill({ cli }: ScriptContext, session: ClusterSession, node: NodeD
   );
   if (!needsHint) return;
   const text = localized(cli, ['jps and ps do not show this simulated node. To kill it:']);
-  printHintLine(cli.streams, text, `kafka-lab ${roleOf(node)} kill ${node.id}`);
+  printHintLine(cli.streams, text, suggested`kafka-lab ${roleOf(node)} kill ${node.id}`);
 }
 
 function hintAtWait(script: ScriptContext, view: ClusterView, node: NodeDescription): void {

@@ -14,7 +14,7 @@ import { type ClockMode, seededStartMs } from '../../../storage/sessions/clock';
 import { newClusterPath, requireNoLabHere } from '../../common/command/arguments/clusterPath';
 import { type CliContext, CliUsageError, causeOf } from '../../common/command/context';
 import { ShownCommands } from '../../common/command/hints/shownCommands';
-import { suggestedCommand } from '../../common/command/hints/suggestedCommand';
+import { suggested, suggestedCommand } from '../../common/command/hints/suggestedCommand';
 import { suggestedServer } from '../../common/command/hints/suggestedServer';
 import { localized } from '../../common/command/language';
 import { printCode, printWrapped } from '../../common/command/printing/output';
@@ -201,11 +201,12 @@ const usualReplicas = 3;
 
 function printFirstTopic(context: CliContext, path: string, brokerCount: number): void {
   const server = context.withCluster(path, ({ view }) => suggestedServer(view));
-  const replicas = Math.min(usualReplicas, brokerCount);
-  const command = `kafka-topics --bootstrap-server ${server} --create --topic orders --replication-factor ${replicas}`;
+  const count = Math.min(usualReplicas, brokerCount);
+  const topic = ['--topic', 'orders', '--replication-factor', count];
+  const line = suggested`kafka-topics --bootstrap-server ${server} --create ${topic}`;
   printWrapped(context, ['Create a first topic:']);
-  for (const line of new ShownCommands().lines(command, (context.columns ?? Number.POSITIVE_INFINITY) - 2))
-    printCode(context, `  ${line}`);
+  for (const row of new ShownCommands().lines(line, (context.columns ?? Number.POSITIVE_INFINITY) - 2))
+    printCode(context, `  ${row}`);
 }
 
 function printEmptyCluster(context: CliContext, profile: Profile, path: string): void {

@@ -19,6 +19,7 @@ import { type FileSummary, readFileSummary } from '../../../storage/store/fileSu
 import { renewMarkers } from '../../common/command/cluster/markedDirs';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { printOtherFolders } from '../../common/command/hints/noCluster';
+import { suggested } from '../../common/command/hints/suggestedCommand';
 import { localized } from '../../common/command/language';
 import { terminalCanvas } from '../../common/command/printing/canvas';
 import type { FormatOption } from '../../common/command/printing/output';
@@ -29,7 +30,7 @@ export function takeSnapshot(context: CliContext, name: string, { force }: { rea
   const isSameName = ignoresCaseAt(context.path) ? equalsIgnoringCase : Object.is;
   if (isSameName(name, importedSnapshotName))
     throw new CliRefusal(['The name {0} is reserved for kafka-lab reset. Choose another name', name]);
-  const forceCommand = `kafka-lab snapshot save --force ${name}`;
+  const forceCommand = suggested`kafka-lab snapshot save --force ${name}`;
   const existing = force ? undefined : snapshotsOf(context.path).find((each) => isSameName(each.name, name));
   if (existing)
     throw new CliRefusal(['Snapshot {0} already exists. Replace it with: {1}', existing.name, forceCommand]);

@@ -8,6 +8,7 @@ import { hostNamesOf, type KafkaProgram } from '../../../sim/model/containers';
 import { parseListeners, protocolOf } from '../../../sim/model/listeners';
 import { zooKeeperPort } from '../../../sim/model/ports';
 import { CliRefusal } from '../../common/command/context';
+import { suggested } from '../../common/command/hints/suggestedCommand';
 import { bootstrapsOf } from './clients';
 import { type ComposeChoices, type ComposeFiles, readComposeFiles, textOfFile } from './composeFiles';
 import { containerOf, mountsOf, type ProjectFacts } from './containerSpecs';
@@ -164,7 +165,7 @@ function noKafka({ files, services, started }: ComposeFiles): CliRefusal {
   const advice: Message = [
     '{0}. For a similar cluster without the file: {1}',
     ['kafka-lab does not know the image {0}. It knows {1}', unknown.image!, images],
-    `kafka-lab init --profile ${profile}`,
+    suggested`kafka-lab init --profile ${profile!}`,
   ];
   return new CliRefusal(atLine(files, unknown.line, advice));
 }

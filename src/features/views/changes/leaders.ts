@@ -4,6 +4,7 @@ import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { noLeader } from '../../../sim/model/cluster';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { dueEvents } from '../../../sim/timers/dueEvents';
+import { suggested } from '../../common/command/hints/suggestedCommand';
 import { suggestedServer } from '../../common/command/hints/suggestedServer';
 import type { Finding } from './finding';
 import { countOf, firstNameOf, hasSpread, having, nameRow, type PartitionGroup, someOf } from './partitionChanges';
@@ -36,9 +37,9 @@ export function preferredLeaderFindings(view: StoredCluster, groups: readonly Pa
   const { topic, numbers } = waiting[0]!;
   const isSingle = countOf(waiting) === 1;
   const which = isSingle ? firstNameOf(waiting) : countPhrase(countOf(waiting), 'partition');
-  const scope = isSingle ? `--topic ${topic} --partition ${numbers[0]}` : '--all-topic-partitions';
+  const scope = isSingle ? ['--topic', topic, '--partition', numbers[0]!] : ['--all-topic-partitions'];
   const server = suggestedServer(view);
-  const command = `kafka-leader-election --bootstrap-server ${server} --election-type preferred ${scope}`;
+  const command = suggested`kafka-leader-election --bootstrap-server ${server} --election-type preferred ${scope}`;
   const check = dueEvents(view, view.nowMs).find(({ cause }) => cause.rule === 'leader-imbalance-check');
   const balanced = view.controller.partitions.brokersToBalance(view);
   if (!check || !waiting.every(({ after }) => balanced.has(after.replicas[0]!)))

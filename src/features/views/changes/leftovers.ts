@@ -4,6 +4,7 @@ import { hasProcess, isBroker, isDownWithSession } from '../../../sim/model/live
 import type { ClusterView } from '../../../sim/model/turn';
 import { zooKeeperNotes } from '../../../sim/story/zooKeeperFailure';
 import { faultList, lastingFaults } from '../../common/command/cluster/lastingFaults';
+import { explainCommand, suggested } from '../../common/command/hints/suggestedCommand';
 import type { Finding } from './finding';
 import { nodesPhrase } from './nodes';
 import { countOf, firstNameOf, hasChanged, having, isCounted, type PartitionGroup, someOf } from './partitionChanges';
@@ -36,7 +37,7 @@ function partitionLeftovers(groups: readonly PartitionGroup[]): readonly Finding
       problem === 'hasNoLeader'
         ? 'Still without a leader: {0}. See why: {1}'
         : 'Still refusing acks=all: {0}. See why: {1}';
-    const command = countOf(left) === 1 ? `kafka-lab explain ${firstNameOf(left)}` : 'kafka-lab explain';
+    const command = countOf(left) === 1 ? explainCommand(firstNameOf(left)) : 'kafka-lab explain';
     return [{ text: [sentence, someOf(left), command], tone: 'bad' }];
   }
   return [];
@@ -52,7 +53,7 @@ function nodeLeftovers(view: ClusterView, before: ClusterState): readonly Findin
   ];
   const findings: Finding[] = [];
   if (frozen.length > 0) {
-    const command = offering('recovery', `kafka-lab fault resume ${frozen.map(({ id }) => id).join(' ')}`);
+    const command = offering('recovery', suggested`kafka-lab fault resume ${frozen.map(({ id }) => id)}`);
     findings.push({ text: ['Still frozen: {0}. To resume: {1}', nodesPhrase(frozen), command], tone: 'warning' });
   }
   if (down.length > 0) findings.push({ text: ['Still down: {0}.', nodesPhrase(down)], tone: 'faint' });

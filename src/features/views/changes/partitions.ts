@@ -1,6 +1,7 @@
 import type { Phrase } from '../../../base/text/phrase';
 import { noLeader } from '../../../sim/model/cluster';
 import type { ClusterView } from '../../../sim/model/turn';
+import { explainCommand } from '../../common/command/hints/suggestedCommand';
 import { confirmsWrites } from '../../common/obstacles/blockedWrites';
 import { type Finding, sentences } from './finding';
 import { type LeaderTeller, leaderList } from './leaders';
@@ -74,7 +75,7 @@ function namedFindings(
     const partition = view.partition(view.topic(topic)!, number)!;
     const finding = { partition, beginsWithName: true };
     if (after.hasNoLeader) {
-      const text: Phrase = ['{0} has no leader. See why: {1}', name, `kafka-lab explain ${name}`];
+      const text: Phrase = ['{0} has no leader. See why: {1}', name, explainCommand(name)];
       findings.push({ ...finding, text, tone: 'bad' });
       continue;
     }

@@ -8,6 +8,7 @@ import { isBroker, isDownWithSession } from '../../../sim/model/liveness';
 import type { ClusterView, DueEvent } from '../../../sim/model/turn';
 import { dueEvents } from '../../../sim/timers/dueEvents';
 import type { ClockMode } from '../../../storage/sessions/clock';
+import { suggested } from '../../common/command/hints/suggestedCommand';
 import type { Finding } from './finding';
 import { nodesPhrase } from './nodes';
 
@@ -68,7 +69,7 @@ function waitAdvice(view: ClusterView, timers: readonly DueEvent[], last: DueEve
     return ['Wait for its end: {0}', offering('recovery', 'kafka-lab settle')];
   const waitMs = 1000 * Math.max(1, Math.ceil((last.atMs - view.nowMs) / 1000));
   const mayElect = timers.some(({ atMs, cause }) => atMs <= view.nowMs + waitMs && !copyingTimers.includes(cause.rule));
-  const advance = `kafka-lab clock advance ${waitMs / 1000}s`;
+  const advance = suggested`kafka-lab clock advance ${waitMs / 1000}s`;
   const command = mayElect ? offering('recovery', advance) : advance;
   return clockMode === 'live'
     ? ['Wait {0}, or skip that time: {1}', durationPhrase(waitMs), command]

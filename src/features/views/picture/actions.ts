@@ -1,3 +1,4 @@
+import { shellLine } from '../../../base/text/shell';
 import type { ToolResult } from '../../../host/interfaces/shell';
 import type { Present } from './feed';
 
@@ -31,33 +32,33 @@ interface ActionHost {
 type CommandBuilder = (argument: number, target: { readonly bootstrap: string; readonly topic: string }) => string;
 
 function writeWith(acks: string): CommandBuilder {
-  return (number, { topic }) => `kafka-lab produce ${topic} m${number} --acks ${acks}`;
+  return (number, { topic }) => shellLine`kafka-lab produce ${topic} m${number} --acks ${acks}`;
 }
 
 /** All actions that a button can have. Each one is a command that the user can type as well. */
 const commands: Readonly<Record<string, CommandBuilder>> = {
-  stop: (id) => `kafka-lab broker stop ${id}`,
-  kill: (id) => `kafka-lab broker kill ${id}`,
-  'power off': (id) => `kafka-lab fault power-off ${id}`,
-  start: (id) => `kafka-lab broker start ${id}`,
-  pause: (id) => `kafka-lab fault pause ${id}`,
-  resume: (id) => `kafka-lab fault resume ${id}`,
-  slow: (id) => `kafka-lab fault slow-follower ${id}`,
-  repair: (id) => `kafka-lab fault clear ${id}`,
+  stop: (id) => shellLine`kafka-lab broker stop ${id}`,
+  kill: (id) => shellLine`kafka-lab broker kill ${id}`,
+  'power off': (id) => shellLine`kafka-lab fault power-off ${id}`,
+  start: (id) => shellLine`kafka-lab broker start ${id}`,
+  pause: (id) => shellLine`kafka-lab fault pause ${id}`,
+  resume: (id) => shellLine`kafka-lab fault resume ${id}`,
+  slow: (id) => shellLine`kafka-lab fault slow-follower ${id}`,
+  repair: (id) => shellLine`kafka-lab fault clear ${id}`,
   'acks=0': writeWith('0'),
   'acks=1': writeWith('1'),
   'acks=all': writeWith('all'),
-  'stop-controller': (id) => `kafka-lab controller stop ${id}`,
-  'kill-controller': (id) => `kafka-lab controller kill ${id}`,
-  'start-controller': (id) => `kafka-lab controller start ${id}`,
-  advance: (seconds) => `kafka-lab clock advance ${seconds}s`,
+  'stop-controller': (id) => shellLine`kafka-lab controller stop ${id}`,
+  'kill-controller': (id) => shellLine`kafka-lab controller kill ${id}`,
+  'start-controller': (id) => shellLine`kafka-lab controller start ${id}`,
+  advance: (seconds) => shellLine`kafka-lab clock advance ${seconds}s`,
   step: () => 'kafka-lab clock step',
   settle: () => 'kafka-lab settle',
   undo: () => 'kafka-lab undo',
   redo: () => 'kafka-lab redo',
-  tolerance: (partition, { topic }) => `kafka-lab tolerance ${topic}-${partition}`,
+  tolerance: (partition, { topic }) => shellLine`kafka-lab tolerance ${topic}-${partition}`,
   elect: (_, { bootstrap }) =>
-    `kafka-leader-election --bootstrap-server ${bootstrap} --election-type preferred --all-topic-partitions`,
+    shellLine`kafka-leader-election --bootstrap-server ${bootstrap} --election-type preferred --all-topic-partitions`,
 };
 
 /** A button's command line. Undefined for an unknown action or an invalid argument. */

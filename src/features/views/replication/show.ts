@@ -8,6 +8,7 @@ import { existingPartition } from '../../../sim/operations/operation';
 import { selectionOf } from '../../common/command/arguments/selection';
 import type { TopicPattern } from '../../common/command/arguments/topicPattern';
 import type { CliContext } from '../../common/command/context';
+import { suggested } from '../../common/command/hints/suggestedCommand';
 import { type Canvas, terminalCanvas } from '../../common/command/printing/canvas';
 import type { FormatOption } from '../../common/command/printing/output';
 import { partitionDrawing } from '../../common/command/printing/partitionDrawing';
@@ -119,7 +120,7 @@ function* overviewLines(
   const drawn = ordered.slice(0, count);
   for (const partition of drawn) yield* headedDrawing(view, partition, { showsOffsets: false }, canvas);
   const { topic, partition } = ordered[count] ?? ordered[0]!;
-  const command = `kafka-lab replication show ${topic}-${partition}`;
+  const command = suggested`kafka-lab replication show ${topic}-${partition}`;
   const leftOut = partitions.length - drawn.length;
   yield paint.faint(
     translate(

@@ -5,6 +5,7 @@ import type { Sentence } from '../../../base/text/korean/sentences';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { tableLines } from '../../../base/text/table';
 import { usesWindowsShell } from '../../common/command/hints/shownCommands';
+import { explainCommand } from '../../common/command/hints/suggestedCommand';
 import type { Canvas } from '../../common/command/printing/canvas';
 import { type BrokerOverview, urgencyOf } from './brokers';
 import { nameList } from './effects';
@@ -209,7 +210,7 @@ function* offsetProblemLines(
   }
   const unlisted = problems.slice(maxOffsetProblems);
   if (unlisted[0])
-    yield translate(['More offsets with problems: {0} (kafka-lab explain {1})', unlisted.length, unlisted[0].group]);
+    yield translate(['More offsets with problems: {0} ({1})', unlisted.length, explainCommand(unlisted[0].group)]);
 }
 
 function* partitionLines(

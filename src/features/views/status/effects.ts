@@ -8,6 +8,7 @@ import { isLinked } from '../../../sim/model/linkedNodes';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { offsetsTopic, transactionsTopic } from '../../../sim/model/topicNames';
 import { zooKeeperNotes } from '../../../sim/story/zooKeeperFailure';
+import { explainCommand } from '../../common/command/hints/suggestedCommand';
 import { replicaObstacle } from '../../common/obstacles/replicaObstacles';
 import { storedGroups } from './groups';
 import { creationProblems, impossibleTopics, internalTopics, storesState } from './internalTopics';
@@ -122,7 +123,7 @@ export function coordinatorEffects(view: StoredCluster, partitions: readonly Par
   const blocked = partitions.filter((each) => !storesState(view, each));
   if (blocked.length === 0) return [];
   const numbers = new Set(blocked.map(({ partition }) => partition));
-  const command = `kafka-lab explain ${partitionText(blocked[0]!)}`;
+  const command = explainCommand(partitionText(blocked[0]!));
   const withCommand = (text: Phrase): Phrase => (partitions.length > 1 ? ['{0} See: {1}', text, command] : text);
   if (topic === offsetsTopic) {
     const names = storedGroups(view)

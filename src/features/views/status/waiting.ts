@@ -1,6 +1,7 @@
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { timeText } from '../../../base/text/timeText';
 import { offsetsTopic } from '../../../sim/model/topicNames';
+import { explainCommand } from '../../common/command/hints/suggestedCommand';
 import type { BrokerOverview } from './brokers';
 import type { ImpossibleTopic } from './internalTopics';
 import type { ClusterOverview } from './overview';
@@ -71,9 +72,10 @@ export function waitingTexts(overview: ClusterOverview): readonly Phrase[] {
       coordinator === null
         ? [
             [
-              'Group {0} has no coordinator: {1} has no leader that answers (kafka-lab explain {0})',
+              'Group {0} has no coordinator: {1} has no leader that answers ({2})',
               group,
               offsetsPartition,
+              explainCommand(group),
             ],
           ]
         : [],

@@ -8,6 +8,7 @@ import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { closeSessions, followForegroundScripts, openSessions } from '../../../storage/sessions/openSessions';
 import { printNoticeForClients } from '../../advice/explain/hints/notices';
 import { type CliContext, CliRefusal, causeOf } from '../../common/command/context';
+import { suggested } from '../../common/command/hints/suggestedCommand';
 import { requireInstalledTool } from '../../common/command/installedTool';
 import { userTranslator } from '../../common/command/language';
 import type { ServerEvents } from '../../common/wire/server';
@@ -182,7 +183,7 @@ function portFailure(nodeId: number, port: number, reason: Phrase, portOffset: n
         'Port {0} of node {1} is taken, probably by another kafka-lab serve or a real broker. Use other ports: {2}',
         port,
         nodeId,
-        `kafka-lab serve --port-offset ${portOffset + portOffsetStep}`,
+        suggested`kafka-lab serve --port-offset ${portOffset + portOffsetStep}`,
       ]
     : ["Port {0} of node {1} can't be opened: {2}", port, nodeId, reason];
 }

@@ -3,6 +3,7 @@ import type { Profile } from '../../../base/profiles/profile';
 import { defaultProfileId, modeNames, profiles } from '../../../base/profiles/profiles';
 import { settingIn } from '../../../base/profiles/settingValues';
 import { type Message, nodePhrase, offering, verbatim } from '../../../base/text/phrase';
+import { shellLine } from '../../../base/text/shell';
 import type { ClusterNode } from '../../model/cluster';
 import { projectOf } from '../../model/containers';
 import { controllerListener, listenersIn } from '../../model/listeners';
@@ -80,7 +81,7 @@ function modeProblem(view: ClusterView, node: NodeDescription): Refusal | undefi
 /** The error for a file of a mode that the cluster does not have. */
 export function otherModeMessage(mode: Profile['mode']): Message {
   const suggested = [...Object.values(profiles), profiles[defaultProfileId]].findLast((each) => each.mode === mode)!;
-  const command = `kafka-lab init --force --empty --profile ${suggested.id}`;
+  const command = shellLine`kafka-lab init --force --empty --profile ${suggested.id}`;
   return ['the file is for {0}, and this cluster is not. For a new cluster: {1}', modeNames[mode], command];
 }
 

@@ -18,6 +18,7 @@ import { clientPlace } from '../../../../storage/sessions/clientPlace';
 import { partitionAtRisk } from '../../../common/command/cluster/lossRisk';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { lossWarning } from '../../../common/command/hints/lossWarning';
+import { explainCommand, suggested } from '../../../common/command/hints/suggestedCommand';
 import { catchingUpNotes } from '../../../views/status/catchingUp';
 import { translatedAdvice } from '../../../views/status/compose/adviceText';
 import { replacedBrokers } from '../../../views/status/replacedBrokers';
@@ -110,7 +111,7 @@ export async function explainBroker(context: CliContext, id: number, { format, l
     printer.printHeading(['What fails now:']);
     printDiagnosis(printer, diagnosis);
     if (atRisk && diagnosis.repairs[0]?.price?.lostRecords)
-      printer.printText(['Another fix may keep the records: {0}', `kafka-lab explain ${partitionText(atRisk)}`]);
+      printer.printText(['Another fix may keep the records: {0}', explainCommand(partitionText(atRisk))]);
     else if (!hasRepair && !diagnosis.endsAtMs)
       printer.printText(['Explain the present state: {0}', 'kafka-lab explain']);
     return undefined;
@@ -164,8 +165,9 @@ function printHowToChangeAddress(printer: ExplainPrinter, view: ClusterView, id:
     return;
   }
   printer.printText(['To change an address, start the broker with another setting:']);
-  printer.printCommands([`kafka-lab broker stop ${id}`]);
-  printer.printCommands([`kafka-lab broker start ${id} --broker-config advertised.listeners=NAME://HOST:PORT`]);
+  printer.printCommands([suggested`kafka-lab broker stop ${id}`]);
+  const setting = 'advertised.listeners=NAME://HOST:PORT';
+  printer.printCommands([suggested`kafka-lab broker start ${id} --broker-config ${setting}`]);
 }
 
 function* linkProblems(view: ClusterView, broker: ClusterNode): Iterable<Phrase> {

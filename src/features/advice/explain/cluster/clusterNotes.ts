@@ -1,6 +1,7 @@
 import type { Phrase } from '../../../../base/text/phrase';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../sim/model/topicNames';
+import { explainCommand } from '../../../common/command/hints/suggestedCommand';
 import { shownGroups } from '../../../views/status/groups';
 import { internalTopicTraps, trapText } from '../../../views/status/internalTopics';
 import { offsetProblems } from '../../../views/status/offsetProblems';
@@ -51,7 +52,7 @@ function otherGroups(view: StoredCluster, diagnoses: readonly Diagnosis[]): read
   const named = diagnoses.find(({ kind }) => kind === 'group-offset')?.subject;
   return offsetProblems(view)
     .filter(({ group }) => group !== named)
-    .map(({ group, sentences }) => ['{0} See: {1}', sentences[0]!, `kafka-lab explain ${group}`]);
+    .map(({ group, sentences }) => ['{0} See: {1}', sentences[0]!, explainCommand(group)]);
 }
 
 function grownTopics(view: StoredCluster): readonly Phrase[] {

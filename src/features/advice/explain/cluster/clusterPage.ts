@@ -4,6 +4,7 @@ import { shellText } from '../../../../base/text/shell';
 import type { LastCommand } from '../../../../sim/model/history';
 import { isPartOfCopying } from '../../../../sim/model/knowledge';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
+import { explainCommand } from '../../../common/command/hints/suggestedCommand';
 import { inEnglish } from '../../../common/command/printing/claimData';
 import { diagnose } from '../diagnosis/diagnosis';
 import { printSummary } from '../diagnosis/diagnosisPage';
@@ -114,8 +115,5 @@ function printHistory(printer: ExplainPrinter, last: LastCommand, maxShownEvents
     .map(({ first }) => first.subject);
   const suggestions = [...new Set(partitions)].slice(0, maxSuggestedPartitions);
   if (suggestions.length > 0)
-    printer.printText([
-      'Explain the present state: {0}',
-      suggestions.map((name) => `kafka-lab explain ${name}`).join(', '),
-    ]);
+    printer.printText(['Explain the present state: {0}', suggestions.map((name) => explainCommand(name)).join(', ')]);
 }

@@ -1,5 +1,6 @@
 import { english, joinPhrases, type Phrase } from '../../../../base/text/phrase';
 import { timeText } from '../../../../base/text/timeText';
+import { explainCommand } from '../../../common/command/hints/suggestedCommand';
 import type { Diagnosis } from '../diagnosis/diagnosis';
 import { commandLines, joinedDiagnoses, printDiagnoses } from '../diagnosis/diagnosisPage';
 import { troubleList } from '../diagnosis/troubles';
@@ -93,7 +94,8 @@ export function printProblems(
   return repairCount(joined) - repairCount(full);
 }
 
-const commandFor = ({ subject }: { readonly subject: string }): string => `kafka-lab explain ${subject || '--all'}`;
+const commandFor = ({ subject }: { readonly subject: string }): string =>
+  subject ? explainCommand(subject) : 'kafka-lab explain --all';
 
 const provedTexts = ({ causes }: Diagnosis): readonly Phrase[] =>
   causes.filter(({ isProved }) => isProved).map(({ text }) => text);

@@ -6,6 +6,7 @@ import { type Partition, type Topic, targetReplicas } from '../../../../sim/mode
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../sim/model/topicNames';
 import type { CliContext } from '../../../common/command/context';
+import { explainCommand, suggested } from '../../../common/command/hints/suggestedCommand';
 import { userLanguage } from '../../../common/command/language';
 import { inEnglish } from '../../../common/command/printing/claimData';
 import { confirmsWrites } from '../../../common/obstacles/blockedWrites';
@@ -151,8 +152,9 @@ function printTopic(
     .sort((one, other) => Number(other.isNotable) - Number(one.isNotable));
   if (records.length > 0) printer.printHeading(['Retention:']);
   printByPartition(printer, records, detail);
-  const commands = [`kafka-lab explain ${problems[0]?.partition ?? `${topic}-0`}`];
-  if (!isInternalTopic(topic)) commands.push(`kafka-lab ledger ${topic}`, `kafka-lab tolerance ${topic}`);
+  const commands = [explainCommand(problems[0]?.partition ?? `${topic}-0`)];
+  if (!isInternalTopic(topic))
+    commands.push(suggested`kafka-lab ledger ${topic}`, suggested`kafka-lab tolerance ${topic}`);
   printer.printText(['More: {0}', commands.join(', ')]);
 }
 

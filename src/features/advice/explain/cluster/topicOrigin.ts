@@ -8,6 +8,7 @@ import type { RecordCause } from '../../../../sim/model/records';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../sim/model/topicNames';
 import { causePhrase, commandOrReason } from '../../../../sim/story/causeText';
+import { suggested } from '../../../common/command/hints/suggestedCommand';
 import { suggestedServer } from '../../../common/command/hints/suggestedServer';
 
 /** Only ZooKeeper mode has this state. */
@@ -86,6 +87,6 @@ export function existingTopic(
   const size: Phrase = ['Topic {0} has {1}. With --if-not-exists, it would stay as it is.', name, count];
   return {
     sentences: [...automaticCreation(view, topic), size],
-    command: `kafka-topics --bootstrap-server ${suggestedServer(view)} --describe --topic ${name}`,
+    command: suggested`kafka-topics --bootstrap-server ${suggestedServer(view)} --describe --topic ${name}`,
   };
 }

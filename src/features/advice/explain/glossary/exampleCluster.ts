@@ -2,6 +2,7 @@ import { configCatalog } from '../../../../base/profiles/configs/configCatalog';
 import type { Profile } from '../../../../base/profiles/profile';
 import { defaultProfileId, profiles } from '../../../../base/profiles/profiles';
 import type { Translator } from '../../../../base/text/phrase';
+import { shellLine, shellText } from '../../../../base/text/shell';
 import { fileSystem } from '../../../../host/host';
 import { missingToolMessage } from '../../../../kafka/tools/registry';
 import { effectiveConfigs } from '../../../../sim/cluster/configs/brokerConfigState';
@@ -156,7 +157,12 @@ export class ExampleCluster {
     if (!view || hasDefaultShape(view) || (view.nodes().some(isBroker) && commands.every(onlyShows)))
       return this.runnableCommands(commands);
     const [, ...steps] = new ExampleCluster(profile, undefined).runnableCommands(commands);
-    return [`mkdir ${exampleFolder}`, `cd ${exampleFolder}`, `kafka-lab init --profile ${profile.id}`, ...steps];
+    return [
+      `mkdir ${exampleFolder}`,
+      `cd ${exampleFolder}`,
+      shellLine`kafka-lab init --profile ${profile.id}`,
+      ...steps,
+    ];
   }
 
   finding({ finds, startFailures }: Pick<ToolError, 'finds' | 'startFailures'>, line: string): Finding | undefined {
@@ -208,8 +214,10 @@ export class ExampleCluster {
     const setup = view ? [] : ['kafka-lab init'];
     if (commands.some((command) => command.includes(exampleTopic)) && !view?.topic(exampleTopic))
       setup.push(
-        `kafka-topics --bootstrap-server ${exampleAddress} --create --topic ${exampleTopic} ` +
-          `--replica-assignment ${brokerIds.slice(0, 3).join(':')}`,
+        shellText([
+          ...['kafka-topics', '--bootstrap-server', exampleAddress, '--create', '--topic', exampleTopic],
+          ...['--replica-assignment', brokerIds.slice(0, 3).join(':')],
+        ]),
       );
     const address = view ? suggestedServer(view) : exampleAddress;
     const existingId = (id: string) => String(brokerIds.includes(Number(id)) ? id : brokerIds[0]);

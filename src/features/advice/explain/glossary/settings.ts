@@ -1,6 +1,7 @@
 import { withoutListenerPrefix } from '../../../../base/profiles/configs/pluginConfigs';
 import { profiles } from '../../../../base/profiles/profiles';
 import type { Phrase } from '../../../../base/text/phrase';
+import { suggested } from '../../../common/command/hints/suggestedCommand';
 import type { ExplainPrinter } from '../printer';
 import { configFacts, configNames } from './configFacts';
 import { entryForProfile, findName, readTable } from './entries';
@@ -144,7 +145,7 @@ function meaningOnlyPages({
         ? [
             'This cluster runs Kafka {0}, which does not have this. To see it: {1}',
             profile.kafkaVersion,
-            `kafka-lab init --profile ${otherProfile.id}`,
+            suggested`kafka-lab init --profile ${otherProfile.id}`,
           ]
         : ['The simulation does not check logins or ACLs, and treats records only as bytes.'],
     );

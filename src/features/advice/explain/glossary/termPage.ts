@@ -1,5 +1,6 @@
 import { translationOf, translatorFor } from '../../../../base/text/language';
 import { joinPhrases, nodePhrase, type Phrase } from '../../../../base/text/phrase';
+import { suggested } from '../../../common/command/hints/suggestedCommand';
 import { nameList } from '../../../views/status/effects';
 import type { ExplainPrinter, Row } from '../printer';
 import type { ConfigFacts, Scope, UpdateMode } from './configFacts';
@@ -49,7 +50,7 @@ export function printTerm(
     printer.printMarkdown([
       'This cluster runs Kafka {0}, which does not have this. To see it: {1}',
       cluster.profile.kafkaVersion,
-      `kafka-lab init --profile ${seenIn}`,
+      suggested`kafka-lab init --profile ${seenIn}`,
     ]);
   if (see.length > 0) {
     printer.printHeading(['See it:']);
@@ -58,7 +59,7 @@ export function printTerm(
   if (cluster.isHidden)
     printer.printMarkdown(["During a drill, this text has Kafka's defaults, not the cluster's values."]);
   else if (lab)
-    printer.printMarkdown(['Practise it in the lab "{0}": {1}', lab.title, `kafka-lab lab start ${lab.id}`]);
+    printer.printMarkdown(['Practise it in the lab "{0}": {1}', lab.title, suggested`kafka-lab lab start ${lab.id}`]);
   if (more.length > 0) printer.printMarkdown(['More: {0}', more.join(', ')]);
 }
 

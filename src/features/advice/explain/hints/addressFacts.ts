@@ -16,6 +16,7 @@ import { isZooKeeperStopped } from '../../../../sim/model/zooKeeperState';
 import { zooKeeperFailureOf, zooKeeperReturn } from '../../../../sim/story/zooKeeperFailure';
 import { clientLocation } from '../../../../storage/sessions/clientPlace';
 import { readCall } from '../../../common/command/arguments/readCall';
+import { suggested } from '../../../common/command/hints/suggestedCommand';
 import type { ToolRun } from '../../../common/command/toolRuns/toolWatcher';
 import { adviceForMistakes } from '../repairs/composeFile';
 
@@ -157,7 +158,7 @@ function noAddressFacts(view: ClusterView): Facts | undefined {
 export function zooKeeperFacts({ words }: ToolRun, view: ClusterView): Facts {
   const servers = containersOf(view).filter(({ program }) => program.kind === 'zookeeper');
   if (servers[0] && servers.every(({ state }) => state !== 'running'))
-    return { startContainer: offering('recovery', `docker start ${servers[0].name}`) };
+    return { startContainer: offering('recovery', suggested`docker start ${servers[0].name}`) };
   if (zooKeeperFailureOf(view)?.isEmptied) return { explainDataLoss: 'kafka-lab explain' };
   const [returnCommand] = zooKeeperReturn(view);
   if (returnCommand) return { zooKeeperReturn: offering('recovery', returnCommand.join(' ')) };

@@ -24,7 +24,7 @@ import { pathExists } from '../../../../storage/store/clusterFile';
 import { currentActivity } from '../../../common/activity/current';
 import { partitionAtRisk } from '../../../common/command/cluster/lossRisk';
 import { usesWindowsShell } from '../../../common/command/hints/shownCommands';
-import { suggestedCommand } from '../../../common/command/hints/suggestedCommand';
+import { suggested, suggestedCommand } from '../../../common/command/hints/suggestedCommand';
 import type { ToolRun } from '../../../common/command/toolRuns/toolWatcher';
 import { impossibleTopics } from '../../../views/status/internalTopics';
 import { errorOf, failedStarts } from '../diagnosis/failedStarts';
@@ -60,8 +60,8 @@ export function fileFacts({ words, unreadFile }: ToolRun, view: StoredCluster | 
     return sameName !== file && pathExists(pathToOpen(sameName)) ? { missingFile: file, existingFile: sameName } : {};
   }
   const profile = profileForFile(words.join(' '), view?.profile);
-  const layout = /etc[\\/]kafka[\\/]/.test(file ?? '') ? ' confluent' : '';
-  const command = `kafka-lab init --kafka-home${layout}${profile ? ` --profile ${profile}` : ''}`;
+  const layout = /etc[\\/]kafka[\\/]/.test(file ?? '') ? ['confluent'] : [];
+  const command = suggested`kafka-lab init --kafka-home ${layout} ${profile ? ['--profile', profile] : []}`;
   return view ? { missingFile: file, replaceByKafkaHome: `${command} --force` } : { createKafkaHome: command };
 }
 
@@ -156,8 +156,11 @@ export function offsetsTopicFacts(view: StoredCluster): Facts {
   if (brokers.length >= replicationFactor) return {};
   // No way to join two commands works in both cmd and PowerShell 5.
   if (usesWindowsShell() || ids === '' || partitionAtRisk(view, 'outage')) return facts;
-  const option = `--broker-config ${setting}=${count}`;
-  const restart = offering('outage', `kafka-lab broker stop ${ids} && kafka-lab broker start ${ids} ${option}`);
+  const [list, line] = [ids.split(' '), `${setting}=${count}`];
+  const restart = offering(
+    'outage',
+    suggested`kafka-lab broker stop ${list} && kafka-lab broker start ${list} --broker-config ${line}`,
+  );
   return { ...facts, lowerReplicas: restart };
 }
 
@@ -216,6 +219,6 @@ function clockFacts(view: StoredCluster): Facts {
   const seconds = Math.max(0, Math.ceil(leftMs / 1000)) + 1;
   return {
     silentBroker: String(silent[0]!.id),
-    advanceClock: offering('recovery', `kafka-lab clock advance ${seconds}s`),
+    advanceClock: offering('recovery', suggested`kafka-lab clock advance ${seconds}s`),
   };
 }

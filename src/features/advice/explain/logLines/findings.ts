@@ -10,6 +10,7 @@ import type { FailedStart } from '../../../../sim/model/failedActions';
 import { cutSinceMs } from '../../../../sim/model/links';
 import { hasProcess, isBroker } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { explainCommand, suggested } from '../../../common/command/hints/suggestedCommand';
 import { suggestedServer } from '../../../common/command/hints/suggestedServer';
 import { nameList } from '../../../views/status/effects';
 import { impossibleTopics } from '../../../views/status/internalTopics';
@@ -181,11 +182,11 @@ export interface Finding {
   readonly command: string;
 }
 
-const errorLogCommand = (id: number): string => `kafka-lab log ${id} --level ERROR`;
+const errorLogCommand = (id: number): string => suggested`kafka-lab log ${id} --level ERROR`;
 
 function commandFor({ kind, subject, broker: id }: Symptom, finder: Finder): string {
   if (kind === 'absent-node' && finder === 'disk') return errorLogCommand(id!);
-  return subject ? `kafka-lab explain ${subject}` : 'kafka-lab status';
+  return subject ? explainCommand(subject) : 'kafka-lab status';
 }
 
 /** The failures of a start that log a certain line. */
@@ -238,10 +239,10 @@ export function findingFor(
   const [symptom] = searches[finder](view, line);
   if (symptom) return { symptom, sentences: symptom.factsIn(view), command: commandFor(symptom, finder) };
   const [missingOffset] = finder === 'offsets' ? offsetProblemsIn(view, line) : [];
-  if (missingOffset) return { sentences: missingOffset.sentences, command: `kafka-lab explain ${missingOffset.group}` };
+  if (missingOffset) return { sentences: missingOffset.sentences, command: explainCommand(missingOffset.group) };
   const missing = ['leader', 'timeout', 'writes'].includes(finder) ? missingTopic(view, line) : [];
   if (missing.length > 0)
-    return { sentences: missing, command: `kafka-topics --bootstrap-server ${suggestedServer(view)} --list` };
+    return { sentences: missing, command: suggested`kafka-topics --bootstrap-server ${suggestedServer(view)} --list` };
   return existingTopic(view, /Topic '([\w.-]+)' already exists/.exec(line)?.[1] ?? '');
 }
 

@@ -1,4 +1,5 @@
 import type { Phrase } from '../../../../base/text/phrase';
+import { shellLine } from '../../../../base/text/shell';
 import { type CliContext, CliExit, CliUsageError } from '../../../common/command/context';
 import type { InitOptions } from '../../../operations/setup/init';
 import { usesKraft } from '../model/shape';
@@ -49,14 +50,14 @@ export function subjectOfSettings(context: CliContext, options: SettingsOptions,
       throw new CliExit(2);
     };
     await run([
-      ...`kafka-lab init --seed 7 --profile ${profile} --brokers ${brokers}`.split(' '),
+      ...shellLine`kafka-lab init --seed 7 --profile ${profile} --brokers ${brokers}`.split(' '),
       ...(controllers === undefined ? [] : ['--controllers', String(controllers)]),
       ...(combined ? ['--combined'] : []),
       ...pairs('--broker-config', brokerConfig),
     ]);
     const { host, port } = context.withCluster(trial.path, ({ view }) => view.node(1)!);
     await run([
-      ...`kafka-topics --bootstrap-server ${host}:${port} --create --topic orders --partitions 1`.split(' '),
+      ...shellLine`kafka-topics --bootstrap-server ${host}:${port} --create --topic orders --partitions 1`.split(' '),
       ...['--replication-factor', String(replicationFactor), ...pairs('--config', config)],
     ]);
     const asked = { acks, racks, controllerRacks, comingReplicaCount: replicationFactor };

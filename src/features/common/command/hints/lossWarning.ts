@@ -8,9 +8,10 @@ import { partitionAtRisk } from '../cluster/lossRisk';
 import type { CliContext } from '../context';
 import { localized } from '../language';
 import { ignoreFailedSearch, printHintLine, showsHints } from './hint';
+import { explainCommand } from './suggestedCommand';
 
 export function lossWarning(partition: Partition): Phrase {
-  const command = `kafka-lab explain ${partitionText(partition)}`;
+  const command = explainCommand(partitionText(partition));
   return ['Careful, that command may lose acknowledged records. First see: {0}', command];
 }
 

@@ -1,5 +1,6 @@
-import { fileSystem } from '../../../../host/host';
+import { currentHost, fileSystem } from '../../../../host/host';
 import { join } from '../../../../host/paths';
+import { currentCommand } from '../../../../host/process/commandState';
 
 /** The Markdown of a page in docs/guide, in a language or else in English. */
 export function guidePage(packageFolder: string, name: 'real-cluster' | 'faq', language: string): string {
@@ -11,4 +12,11 @@ export function guidePage(packageFolder: string, name: 'real-cluster' | 'faq', l
 /** Neither a terminal nor the guide can follow a link within the docs. */
 export function withoutLinks(markdown: string): string {
   return markdown.replaceAll(/\[([^\]]+)\]\((?:#|[\w./-]+\.md)[^)\s]*\)/g, '$1');
+}
+
+/** The page and a test have no folder that the user could open. */
+export function manualPath(packageFolder: string): string {
+  return currentHost().isInstalled && !currentCommand().isInner
+    ? join(packageFolder, 'docs', 'README.md')
+    : 'docs/README.md';
 }

@@ -2,19 +2,18 @@ import type { Message } from '../../../../base/text/phrase';
 import { currentHost } from '../../../../host/host';
 import { currentCommand } from '../../../../host/process/commandState';
 import type { Streams } from '../../../../host/terminal/streams';
-import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { isReplayed } from '../../../../storage/sessions/openSessions';
 import { currentActivity } from '../../activity/current';
 
 /**
  * We cannot see the computer's own `sleep`. If a script has waited with it, the cluster has not noticed its failure,
  * and each answer is too good. So the command fails instead. Real time never changes what a seeded command prints.
+ * Ask this if `ClusterSession.hidesOverdueFailure` is true.
  */
-export function staleAnswerRefusal(session: ClusterSession, { isTerminal }: Streams): Message | undefined {
+export function staleAnswerRefusal({ isTerminal }: Streams): Message | undefined {
   const { processes, isInstalled } = currentHost();
   const command = currentCommand();
-  if (!isInstalled || command.isInner || command.script || isReplayed() || !session.hidesOverdueFailure)
-    return undefined;
+  if (!isInstalled || command.isInner || command.script || isReplayed()) return undefined;
   const hasOurSleep = [command, processes.ownCommand].some(({ environment }) =>
     processes.scriptOnPath?.(environment.PATH ?? ''),
   );

@@ -4,6 +4,7 @@ import { nearestWord } from '../../../../base/text/nearestWord';
 import type { Message } from '../../../../base/text/phrase';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { ShownCommands } from '../../../common/command/hints/shownCommands';
+import { suggested } from '../../../common/command/hints/suggestedCommand';
 import { localized } from '../../../common/command/language';
 import type { FormatOption } from '../../../common/command/printing/output';
 import { type Application, statePhrases } from '../incident/applications';
@@ -56,7 +57,7 @@ export async function diagnose(context: CliContext, words: readonly string[]): P
   if (level < maxLevel || named.length > 1) return;
   const other = dropped.find(({ cause }) => cause !== answers[0]!.cause);
   context.out(localized(context, ['There are two faults. Name both in one command:']));
-  const both = `kafka-lab drill diagnose ${named[0]} ${other ? diagnosisText(other) : 'CAUSE:WHERE'}`;
+  const both = suggested`kafka-lab drill diagnose ${named[0]!} ${other ? diagnosisText(other) : 'CAUSE:WHERE'}`;
   context.out(new ShownCommands().text(both));
 }
 

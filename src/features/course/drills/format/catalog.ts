@@ -8,6 +8,7 @@ import { originalsIn, textIfUsable } from '../../labs/catalog/labCatalog';
 import { readLabText } from '../../labs/commands/labText';
 import { offsetOfDeepNesting } from '../../labs/format/frontMatter';
 import { nestingMessage } from '../../labs/format/limits';
+import { problemRefusal } from '../../labs/format/problemRefusal';
 import { translationOf } from '../../labs/format/translation';
 import { randomFor } from '../incident/random';
 import { causeOfDrill, type Drill, type Symptom } from './drill';
@@ -127,8 +128,7 @@ function nameOf(path: string): string {
 function readDrillFile(path: string): DrillFile {
   const { drill, problems } = readDrill(readLabText(path));
   if (drill) return { path: absolutePath(path), name: nameOf(path), drill };
-  const { line, message } = problems[0]!;
-  throw new CliRefusal(['{0}:{1}: {2}. See all with: kafka-lab lab lint {0}', path, line, message]);
+  throw problemRefusal(path, problems[0]!);
 }
 
 type SymptomEntries = Readonly<

@@ -1,4 +1,5 @@
 import { english, type Phrase } from '../../../../base/text/phrase';
+import { shellLine } from '../../../../base/text/shell';
 import { fileSystem } from '../../../../host/host';
 import { ShellEndedError } from '../../../../host/interfaces/shell';
 import { catalogOf } from '../../../../sim/cluster/nodeConfigs';
@@ -224,7 +225,8 @@ export class LabAdvisor {
 
   private wayBack(step: Step, restartStep: Step | undefined): string {
     if (restartStep === step) return 'kafka-lab lab reset';
-    return `kafka-lab lab ${restartStep ? `goto ${restartStep.number}` : `start ${this.lab.frontMatter.id} --again`}`;
+    const words = restartStep ? ['goto', restartStep.number] : ['start', this.lab.frontMatter.id, '--again'];
+    return shellLine`kafka-lab lab ${words}`;
   }
 
   /** The commands of the step's solution that the learner still has to run; undefined if that is not known. */

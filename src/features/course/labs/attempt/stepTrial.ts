@@ -1,4 +1,4 @@
-import { shellText } from '../../../../base/text/shell';
+import { shellLine, shellText } from '../../../../base/text/shell';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isZooKeeperFault } from '../../../../sim/model/zooKeeperState';
 import { zooKeeperReturn } from '../../../../sim/story/zooKeeperFailure';
@@ -150,7 +150,7 @@ export class StepTrial {
       if (remaining)
         return {
           mistake: shellText(undoneCommand),
-          repair: `kafka-lab undo${count > 1 ? ` ${count}` : ''}`,
+          repair: shellLine`kafka-lab undo ${count > 1 ? [count] : []}`,
           remaining,
         };
     }
@@ -177,7 +177,7 @@ function partitionStates(view: StoredCluster): readonly string[] {
 /** Advances the clock, so that the cluster can notice a dead broker. */
 const advanceClockCommand = 'kafka-lab clock advance 20s';
 
-const server = '--bootstrap-server localhost:9092';
+const server = ['--bootstrap-server', 'localhost:9092'];
 
 /**
  * Commands that start or resume nodes, end faults, and delete dynamic settings and topics (except internal topics). The
@@ -187,27 +187,27 @@ const server = '--bootstrap-server localhost:9092';
 function repairCommands(view: StoredCluster): readonly string[] {
   const nodeCommands = view.nodes().flatMap(({ id, role, process }) => {
     if (process === 'running') return [];
-    if (process === 'paused') return [`kafka-lab fault resume ${id}`];
-    return [`kafka-lab ${role === 'controller' ? 'controller' : 'broker'} start ${id}`];
+    if (process === 'paused') return [shellLine`kafka-lab fault resume ${id}`];
+    return [shellLine`kafka-lab ${role === 'controller' ? 'controller' : 'broker'} start ${id}`];
   });
   const clearable = view.faults().filter((fault) => !isZooKeeperFault(fault));
   const faultCommands = clearable.map(({ kind, target }) => {
     // `replication settled` ends the stepwise mode, in which followers fetch one at a time.
     if (kind === 'stepwise') return 'kafka-lab replication settled';
-    return kind === 'slow-follower' ? `kafka-lab fault clear ${target}` : 'kafka-lab fault clear';
+    return kind === 'slow-follower' ? shellLine`kafka-lab fault clear ${target}` : 'kafka-lab fault clear';
   });
   const configCommands = (['topic', 'broker'] as const).flatMap((type) =>
     view.configuredResources(type).flatMap((name) => {
-      const entity = `--entity-type ${type}s ${name === '' ? '--entity-default' : `--entity-name ${name}`}`;
+      const entity = ['--entity-type', `${type}s`, ...(name === '' ? ['--entity-default'] : ['--entity-name', name])];
       return [...view.configs(type, name).keys()].map(
-        (key) => `kafka-configs ${server} --alter ${entity} --delete-config ${shellText([key])}`,
+        (key) => shellLine`kafka-configs ${server} --alter ${entity} --delete-config ${key}`,
       );
     }),
   );
   const topicCommands = view
     .topics()
     .filter(({ name }) => !name.startsWith('__'))
-    .map(({ name }) => `kafka-topics ${server} --delete --topic ${name}`);
+    .map(({ name }) => shellLine`kafka-topics ${server} --delete --topic ${name}`);
   const zooKeeperCommands = zooKeeperReturn(view).map(shellText);
   return [...new Set([...zooKeeperCommands, ...nodeCommands, ...faultCommands, ...configCommands, ...topicCommands])];
 }

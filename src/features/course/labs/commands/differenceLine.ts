@@ -1,12 +1,13 @@
 import type { Paint } from '../../../../base/text/paint';
 import type { Phrase } from '../../../../base/text/phrase';
 import { withoutTabs } from '../../../../base/text/tabs';
+import { suggested } from '../../../common/command/hints/suggestedCommand';
 
 /** Explains how to read a diff, and how to update the file. */
 export function diffAdvice(file: string): Phrase {
   return [
     'Lines with "-" are in the file, lines with "+" are the real output. To write the output into the file: {0}',
-    `kafka-lab lab run ${file} --update`,
+    suggested`kafka-lab lab run ${file} --update`,
   ];
 }
 

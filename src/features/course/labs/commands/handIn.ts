@@ -95,7 +95,8 @@ export function writeHandIn(
   subject: string,
   out?: string,
 ): string {
-  const name = `${data.name.replace(/[^\p{L}\p{N}]+/gu, '-')}-${subject}.json`;
+  // A command would read a name with a dash in front as an option.
+  const name = `${data.name.replace(/[^\p{L}\p{N}]+/gu, '-')}-${subject}.json`.replace(/^-+/, '');
   const isAway = isInLabFolder();
   const file = out ?? (isAway ? join(startFolder(), name) : name);
   const lines: string[] = [];

@@ -6,6 +6,7 @@ import { drillLabId } from '../../../../storage/locations/drillFolder';
 import { pathExists } from '../../../../storage/store/clusterFile';
 import { CheckFailed, type CliContext, CliRefusal } from '../../../common/command/context';
 import { withOtherFolders } from '../../../common/command/hints/noCluster';
+import { suggested } from '../../../common/command/hints/suggestedCommand';
 import { userLanguage, userTranslator } from '../../../common/command/language';
 import type { FormatOption } from '../../../common/command/printing/output';
 import { requireIntactLab } from '../attempt/damagedFiles';
@@ -117,7 +118,7 @@ export function next(context: CliContext, { format, shell }: FormatOption & Cons
         printer.print([
           'A command of step {0} did not work. To try it again: {1}',
           oldStep.number,
-          `kafka-lab lab goto ${oldStep.number}`,
+          suggested`kafka-lab lab goto ${oldStep.number}`,
         ]);
         if (result.isLastStep) printer.printEnd();
       } else if (

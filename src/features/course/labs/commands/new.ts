@@ -4,6 +4,7 @@ import { pathToOpen } from '../../../../host/process/commandState';
 import { isLabId } from '../../../../storage/locations/clusterPaths';
 import { writeUserFile } from '../../../common/command/arguments/outputFile';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
+import { suggested } from '../../../common/command/hints/suggestedCommand';
 import { localized, userLanguage } from '../../../common/command/language';
 import { templateOf } from '../format/template';
 
@@ -18,5 +19,7 @@ export function createLab(context: CliContext, name: string): void {
   if (withWriteErrors(file, () => fileSystem().entryIfExists(pathToOpen(file))))
     throw new CliRefusal(['There is a file {0} already', file]);
   writeUserFile(context, file, templateOf(name, userLanguage(context)), 'kafka-lab');
-  context.out(localized(context, ['Wrote {0}. Change it, then check it: kafka-lab lab lint {0} --yes', file]));
+  context.out(
+    localized(context, ['Wrote {0}. Change it, then check it: {1}', file, suggested`kafka-lab lab lint ${file} --yes`]),
+  );
 }

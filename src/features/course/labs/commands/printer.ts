@@ -13,6 +13,7 @@ import { warnOfLoss } from '../../../common/command/hints/lossWarning';
 import { forLearner } from '../../../common/command/hints/promptWords';
 import { isAtCoursePrompt } from '../../../common/command/hints/shellOffer';
 import { ShownCommands } from '../../../common/command/hints/shownCommands';
+import { explainCommand } from '../../../common/command/hints/suggestedCommand';
 import { isBesideGuide } from '../../../common/command/printing/guide';
 import { proseColumns } from '../../../common/command/printing/proseColumns';
 import { type Harm, harmMessage, isFinal } from '../../../common/harm/harm';
@@ -331,7 +332,7 @@ export class LabPrinter {
     const advice: Phrase = ['The step is done when {0} accepts writes again.', topic];
     // An operator has no `explain`.
     if (this.attempt.lab.frontMatter.operator) return advice;
-    return ['{0} {1}', advice, ['Find a repair: {0}', `kafka-lab explain ${topic}`]];
+    return ['{0} {1}', advice, ['Find a repair: {0}', explainCommand(topic)]];
   }
 
   /** A lab is a place to try things. So an ended outage or a risky setting only gets a remark. */

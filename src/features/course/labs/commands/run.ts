@@ -4,6 +4,7 @@ import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { writeUserFile } from '../../../common/command/arguments/outputFile';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { printHintLine } from '../../../common/command/hints/hint';
+import { suggested } from '../../../common/command/hints/suggestedCommand';
 import { localized } from '../../../common/command/language';
 import type { FormatOption } from '../../../common/command/printing/output';
 import { printCode } from '../../../common/command/printing/output';
@@ -11,6 +12,7 @@ import { isBundledLab } from '../catalog/labCatalog';
 import { splitFrontMatter } from '../format/frontMatter';
 import { commandsOf } from '../format/lab';
 import { indentedConsoleBlocks, type MarkdownBlock, markdownBlocksOf, skippedCommandBlocks } from '../format/markdown';
+import { problemRefusal } from '../format/problemRefusal';
 import { readConsoleGroups, readLab } from '../format/readLab';
 import { hasIdOfOriginal, languageOf, originalOf, translationsOf } from '../format/translation';
 import { unfinishedCommandProblem } from '../format/unfinishedCommand';
@@ -119,13 +121,7 @@ export function readRunnableFile(file: string): RunnableFile {
   const text = readLabText(file);
   const { lab, problems } =
     splitFrontMatter(text).yaml !== undefined ? readLab(text) : { lab: undefined, problems: [] };
-  if (problems.length > 0)
-    throw new CliRefusal([
-      '{0}:{1}: {2}. See all with: kafka-lab lab lint {0}',
-      file,
-      problems[0]!.line,
-      problems[0]!.message,
-    ]);
+  if (problems.length > 0) throw problemRefusal(file, problems[0]!);
   return { text, lab };
 }
 
@@ -155,7 +151,12 @@ async function update(
     // Copy the console blocks, with the output in this language, into the translation's text.
     const translatedText = withBlocksOf(updatedText(after, readConsoleGroups(after), results), text);
     if (translatedText === undefined)
-      notes.push(['{0} has other blocks than {1}: write them by hand, then: kafka-lab lab lint {0}', path, file]);
+      notes.push([
+        '{0} has other blocks than {1}: write them by hand, then: {2}',
+        path,
+        file,
+        suggested`kafka-lab lab lint ${path}`,
+      ]);
     else changes.push(...changesOf(path, text, translatedText));
   }
   for (const { path, oldText, newText } of changes) {

@@ -3,6 +3,7 @@ import type { Phrase } from '../../../../base/text/phrase';
 import { currentHost } from '../../../../host/host';
 import { type CliContext, CliExit } from '../../../common/command/context';
 import { canOfferShell, isAtCoursePrompt, shellOffer } from '../../../common/command/hints/shellOffer';
+import { suggested } from '../../../common/command/hints/suggestedCommand';
 import { isBesideGuide } from '../../../common/command/printing/guide';
 import { isPrediction } from '../attempt/answers';
 import type { LabAttempt, StepResult } from '../attempt/labAttempt';
@@ -182,7 +183,7 @@ export class ScreenPrinter extends LabPrinter {
   /** Empty if `kafka-lab shell` runs the check by itself. */
   private wayOn(): Phrase {
     const { step, unansweredQuestion } = this.attempt;
-    const command = (verb: string): string => this.paint.good(`kafka-lab lab ${verb}`);
+    const command = (verb: string): string => this.paint.good(suggested`kafka-lab lab ${verb}`);
     if (this.hasFurtherPortion) return canOfferShell() ? ['Then read on: {0}', command('status')] : '';
     if (unansweredQuestion) return ['Then see the question: {0}', command('answer')];
     // The prompt does not check a step to which the learner has come back.

@@ -16,6 +16,7 @@ import { isCompleted } from '../attempt/score';
 import { labToStart } from '../catalog/attemptId';
 import { courseLabs } from '../catalog/course';
 import { bundledLab, inLanguage, isBundledLab, type LabFile } from '../catalog/labCatalog';
+import { problemRefusal } from '../format/problemRefusal';
 import { readLab } from '../format/readLab';
 import { keepBestAttempt } from '../handIns/bestAttempt';
 import { LabError, tryFirstSetup } from '../running/preparation';
@@ -140,6 +141,5 @@ function findLabFile(context: CliContext, name: string): LabFile {
 function readLabFile(name: string): LabFile {
   const { lab, problems } = readLab(readLabText(name));
   if (lab && problems.length === 0) return { path: absolutePath(name), lab };
-  const { line, message } = problems[0]!;
-  throw new CliRefusal(['{0}:{1}: {2}. See all with: kafka-lab lab lint {0}', name, line, message]);
+  throw problemRefusal(name, problems[0]!);
 }

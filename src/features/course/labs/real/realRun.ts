@@ -1,5 +1,6 @@
 import type { ProfileId } from '../../../../base/profiles/profile';
 import type { Message, Translator } from '../../../../base/text/phrase';
+import { shellLine } from '../../../../base/text/shell';
 import { type Check, checkResultText, evaluateOnRealCluster } from '../../../common/checks/check';
 import { commandsOf, type Lab, type Step } from '../format/lab';
 import { condense } from '../masks/condense';
@@ -167,7 +168,7 @@ class RealLabRun {
     else
       this.differences.push({
         line,
-        command: `kafka-lab assert '${check.text}'`,
+        command: shellLine`kafka-lab assert ${check.text}`,
         lines: [checkResultText(result.value, this.host.translate)],
       });
   }

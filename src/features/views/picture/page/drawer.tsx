@@ -1,4 +1,5 @@
 import { countPhrase, joinPhrases, type Phrase } from '../../../../base/text/phrase';
+import { shellLine } from '../../../../base/text/shell';
 import type { Scene } from '../scene';
 import { describeController, describeGroupLag, processName } from './descriptions';
 import { hinted, moveThrough } from './hints';
@@ -95,9 +96,13 @@ function Quorum({ onAction, ...shown }: DrawerProps) {
 
 function controllerItem({ id, process }: Scene['controllers'][number]): MenuItem {
   if (process === 'paused')
-    return { label: ['resume'], action: { name: 'resume', id }, hint: `kafka-lab fault resume ${id}` };
+    return { label: ['resume'], action: { name: 'resume', id }, hint: shellLine`kafka-lab fault resume ${id}` };
   const verb = process === 'running' ? 'kill' : 'start';
-  return { label: [verb], action: { name: `${verb}-controller`, id }, hint: `kafka-lab controller ${verb} ${id}` };
+  return {
+    label: [verb],
+    action: { name: `${verb}-controller`, id },
+    hint: shellLine`kafka-lab controller ${verb} ${id}`,
+  };
 }
 
 function Groups({ scene: { groups, partitions } }: { readonly scene: Scene }) {

@@ -9,6 +9,7 @@ import { addressConfigs, parseListeners } from '../../../../sim/model/listeners'
 import { offsetsTopic, transactionsTopic } from '../../../../sim/model/topicNames';
 import type { ClusterView } from '../../../../sim/model/turn';
 import { clientLocation } from '../../../../storage/sessions/clientPlace';
+import { suggested } from '../../../common/command/hints/suggestedCommand';
 import {
   creationSettings,
   fewReplicasText,
@@ -227,7 +228,7 @@ function replicationAdvice(view: ClusterView, brokers: readonly KafkaContainer[]
     const { line } = broker.program.origins[minIsrSetting] ?? broker.program.origins[setting] ?? broker;
     const fact = fewReplicasText(creation(broker, topic))!;
     const text: Phrase = partitions
-      ? ['{0} The topic exists, and keeps its replicas: kafka-lab explain {1}-0', fact, topic]
+      ? ['{0} The topic exists, and keeps its replicas: {1}', fact, suggested`kafka-lab explain ${topic}-0`]
       : fact;
     hasFewReplicas ||= topic === offsetsTopic;
     const remark = { ...ownerOf(broker), setting, line, text };

@@ -9,6 +9,7 @@ import { offsetsTopic } from '../../../../../sim/model/topicNames';
 import { zooKeeperFailureOf, zooKeeperFailureText, zooKeeperReturn } from '../../../../../sim/story/zooKeeperFailure';
 import { currentActivity } from '../../../../common/activity/current';
 import { partitionAtRisk } from '../../../../common/command/cluster/lossRisk';
+import { suggested } from '../../../../common/command/hints/suggestedCommand';
 import { suggestedServer } from '../../../../common/command/hints/suggestedServer';
 import { lostMajority } from '../../../../views/status/effects';
 import { creationProblems, creationSettings, storesState } from '../../../../views/status/internalTopics';
@@ -102,7 +103,7 @@ export function deletionReason(view: StoredCluster, name: string): Reason | unde
 export function missingTopicReason(view: StoredCluster, name: string, askedIds: readonly number[]): Reason | undefined {
   if (view.topic(name)) return deletionReason(view, name);
   const fact: Phrase = ['There is no topic {0}.', name];
-  const command = `kafka-topics --bootstrap-server ${suggestedServer(view)} --list`;
+  const command = suggested`kafka-topics --bootstrap-server ${suggestedServer(view)} --list`;
   const broker = askedIds[0] === undefined ? undefined : view.node(askedIds[0]);
   if (!broker) return { text: inOneText([fact, ...similarTopic(view, name)]), command };
   if (!brokerSetting(view, broker, 'auto.create.topics.enable')) {

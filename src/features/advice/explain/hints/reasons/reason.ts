@@ -1,6 +1,7 @@
 import { english, joinPhrases, type Phrase } from '../../../../../base/text/phrase';
 import { isBroker } from '../../../../../sim/model/liveness';
 import type { ClusterView } from '../../../../../sim/model/turn';
+import { explainCommand } from '../../../../common/command/hints/suggestedCommand';
 import type { Blockers } from './blockers';
 
 /** Why a tool has failed, and one next command. No trial has run, so it promises no repair. */
@@ -19,7 +20,7 @@ const maxBlockers = 3;
 /** @param subject what `kafka-lab explain` takes to show more */
 export const explained = (text: Phrase, subject = ''): Reason => ({
   text,
-  command: `kafka-lab explain ${subject}`.trim(),
+  command: explainCommand(subject),
 });
 
 /** An effect with its causes. Undefined if nothing is in the way. */

@@ -11,6 +11,7 @@ import { roundTripMs } from '../../../../../sim/model/linkedNodes';
 import { LogConfig } from '../../../../../sim/model/logConfig';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
 import { offsetsTopic, transactionsTopic } from '../../../../../sim/model/topicNames';
+import { suggested } from '../../../../common/command/hints/suggestedCommand';
 import { existingTopic } from '../../cluster/topicOrigin';
 import { ofConnection, ofMembership, slowLinks } from './blockers';
 import {
@@ -85,7 +86,7 @@ function lostAnswerReason(view: StoredCluster, partition: Partition, firstOffset
   if (!hasStruck) return undefined;
   return {
     text: ['The leader of {0} got the write, but the fault lose-ack dropped its answer.', name],
-    command: `kafka-lab ledger ${partition.topic}`,
+    command: suggested`kafka-lab ledger ${partition.topic}`,
   };
 }
 

@@ -6,6 +6,7 @@ import type { Partition, Topic } from '../../../../../sim/model/cluster';
 import { findPartition } from '../../../../../sim/model/findPartition';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
 import { isInternalTopic, offsetsTopic } from '../../../../../sim/model/topicNames';
+import { suggested } from '../../../../common/command/hints/suggestedCommand';
 import { suggestedServer } from '../../../../common/command/hints/suggestedServer';
 import { nameList } from '../../../../views/status/effects';
 import { shownGroups } from '../../../../views/status/groups';
@@ -80,7 +81,7 @@ export function noRecordsReason(view: StoredCluster, consumer: ConsumerState, ha
 }
 
 const describeGroup = (view: StoredCluster, group: string): string =>
-  `kafka-consumer-groups --bootstrap-server ${suggestedServer(view)} --describe --group ${group}`;
+  suggested`kafka-consumer-groups --bootstrap-server ${suggestedServer(view)} --describe --group ${group}`;
 
 function unassignedReason(view: StoredCluster, { group }: ConsumerState, hasEnded: boolean): Reason | undefined {
   const memberCount = shownGroups(view).find((each) => each.group === group)?.members ?? 0;
@@ -133,7 +134,10 @@ function skippedReason(view: StoredCluster, partition: Partition, consumer: Cons
   return { text: inOneText([...lossAt(view, partition, highWatermark), [sentence, partition.topic]]) };
 }
 
-const ledgerReason = ({ topic }: Partition, text: Phrase): Reason => ({ text, command: `kafka-lab ledger ${topic}` });
+const ledgerReason = ({ topic }: Partition, text: Phrase): Reason => ({
+  text,
+  command: suggested`kafka-lab ledger ${topic}`,
+});
 
 function deletionIn(view: StoredCluster, partition: Partition): readonly Phrase[] {
   return leaderLog(view, partition).startOffset > 0 ? retentionOf(view, partition).sentences.slice(0, 1) : [];

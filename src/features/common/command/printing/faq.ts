@@ -1,11 +1,11 @@
-import { languageCodes } from '../base/text/language';
-import { markdownLines } from '../base/text/markdownLines';
-import { loadPaint } from '../base/text/paint';
-import { type CliContext, CliUsageError } from '../features/common/command/context';
-import { userLanguage } from '../features/common/command/language';
-import { guidePage, withoutLinks } from '../features/common/command/printing/guidePage';
-import { proseColumns } from '../features/common/command/printing/proseColumns';
-import { toolNames } from '../kafka/tools/registry';
+import { languageCodes } from '../../../../base/text/language';
+import { markdownLines } from '../../../../base/text/markdownLines';
+import { loadPaint } from '../../../../base/text/paint';
+import { toolNames } from '../../../../kafka/tools/registry';
+import { type CliContext, CliUsageError } from '../context';
+import { userLanguage } from '../language';
+import { guidePage, withoutLinks } from './guidePage';
+import { proseColumns } from './proseColumns';
 
 // Each answer in docs/guide/faq.md begins with a comment that lists its words. A translation has the same order.
 
