@@ -30,6 +30,12 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
     expect(text.split('\n').length).toBeLessThan(await terminal.screen.locator('.xterm-rows > *').count());
   });
 
+  test('in a lab, status keeps what the guide may ask about', async () => {
+    await terminal.run('kafka-lab lab start 2');
+    expect(await terminal.run('kafka-lab status')).toMatch(/^Broker +Address.*^Controller: /ms);
+    await terminal.run('kafka-lab lab quit');
+  });
+
   test("timeout counts the cluster's time", async () => {
     const timed = (command: string) => terminal.run(`timeout ${command}; echo "code $? at $(date +%T)"`);
     await terminal.run(`kafka-topics ${server} --create --topic t`);

@@ -25,7 +25,8 @@ export interface StoryStep extends StoryText {
   readonly commands: readonly string[];
 }
 
-const ledger = 'kafka-lab ledger orders';
+/** The story compares records, and a low terminal would list only the worst one. */
+const ledger = 'kafka-lab ledger orders --all';
 const slowFollowers = 'kafka-lab fault slow-follower 2 3';
 
 /** A producer that retries prints Java's warnings. */

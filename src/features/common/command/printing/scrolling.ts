@@ -2,14 +2,22 @@ import { displayWidth } from '../../../../base/text/columns';
 import { shellText } from '../../../../base/text/shell';
 import { currentHost } from '../../../../host/host';
 import type { CliContext } from '../context';
+import { isFreePlay } from '../hints/freePlay';
+import { isBesideGuide } from './guide';
 import { ownRows } from './ownText';
 
 /** The typed command and the next prompt take a row each. */
 const promptRows = 2;
 
+/** Labs and drills are written for a terminal of this height. */
+export const lessonRows = 24;
+
 /** Infinite unless a terminal reports its size. */
-export const screenRows = ({ streams }: CliContext): number =>
-  (streams.isTerminal(1) && currentHost().terminal.rows) || Number.POSITIVE_INFINITY;
+export function screenRows(context: CliContext): number {
+  const rows = (context.streams.isTerminal(1) && currentHost().terminal.rows) || Number.POSITIVE_INFINITY;
+  // The page's terminal is low, and a view that fits it may lack what the guide asks about.
+  return isBesideGuide(context) && !isFreePlay(context.streams) ? Math.max(rows, lessonRows) : rows;
+}
 
 /** Whether the first of so many lines has left the screen when the prompt returns. */
 export function scrollsAway(context: CliContext, lineCount: number): boolean {

@@ -10,10 +10,8 @@ import { forLearner } from '../../../common/command/hints/promptWords';
 import { ShownCommands } from '../../../common/command/hints/shownCommands';
 import { isBesideGuide } from '../../../common/command/printing/guide';
 import { proseColumns } from '../../../common/command/printing/proseColumns';
+import { lessonRows } from '../../../common/command/printing/scrolling';
 import { heightOf } from '../../labs/commands/pages';
-
-/** For a terminal that does not report its height. */
-const usualRows = 24;
 
 /** Where the text of a drill goes. `DrillPrinter` describes the members. */
 export type DrillOutput = Omit<
@@ -37,7 +35,7 @@ export class DrillPrinter {
     this.translate = forLearner(translatorFor(language));
     this.columns = proseColumns(context);
     // The page's terminal is too low for any text of a drill, so its height is no reason to shorten one.
-    const rows = isBesideGuide(context) ? usualRows : currentHost().terminal.rows || usualRows;
+    const rows = isBesideGuide(context) ? lessonRows : currentHost().terminal.rows || lessonRows;
     this.rows = context.columns === undefined ? Number.POSITIVE_INFINITY : rows;
   }
 
