@@ -34,7 +34,7 @@ export function fittedCall(
   }
   const kept: Option[] = [];
   const optionWords = options.flatMap(({ option, value, words }) => {
-    if (!option || !isWanted(option) || !accepts(option, value)) return [];
+    if (!option || isOnlyRefused(option) || !isWanted(option) || !accepts(option, value)) return [];
     if (kept.some((other) => excludes(option, other) || excludes(other, option))) return [];
     kept.push(option);
     return words;
@@ -48,6 +48,9 @@ export function fittedCall(
   const words = [...names, ...(showsHelp ? ['--help'] : [...used, ...optionWords])];
   return { words, unusedCount: operands.length - used.length };
 }
+
+/** A command hides the options that it knows only to refuse them, such as --after of a restart, and also --lang. */
+const isOnlyRefused = ({ hidden, long }: Option): boolean => hidden && long !== '--lang';
 
 function splitWords(command: Command, typed: readonly string[]): { operands: string[]; options: TypedOption[] } {
   const operands: string[] = [];

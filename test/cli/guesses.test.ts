@@ -109,7 +109,7 @@ test('a wrong option or argument gets a call that works', async () => {
   }
 });
 
-test('a guess without such a call gets the way, and a pipe gets only the error', async () => {
+test('a guess without such a call gets the way, and a pipe gets the error without a hint', async () => {
   const { run, succeed } = terminalFolder();
   await succeed('kafka-lab init --seed 7');
   const ways = {
@@ -128,17 +128,9 @@ test('a guess without such a call gets the way, and a pipe gets only the error',
       expect.soft((await run(`kafka-lab ${typed}`)).err, typed).toContain(way);
       const piped = await run(`kafka-lab ${typed}`, { isTerminal: false });
       expect.soft(piped.err, typed).toMatch(/^error: .*\(see --help\)\n$/);
-      expect.soft(piped.err, typed).not.toContain(way);
+      expect.soft(piped.hints, typed).toEqual([]);
     }
   }
-});
-
-test('a pipe keeps the errors that it had before broker restart and start --all', async () => {
-  const errorOf = async (typed: string) =>
-    (await terminalFolder().run(`kafka-lab ${typed}`, { isTerminal: false })).err;
-  expect(await errorOf('restart 2')).toContain('kafka-lab broker stop 2 && kafka-lab broker start 2');
-  expect(await errorOf('broker xyz')).toContain('Choose one of: stop, kill, start, list, add, remove, config');
-  expect(await errorOf('broker start')).toBe("error: missing required argument 'id' (see --help)\n");
 });
 
 test('init recommends a first topic that works, and the course', async () => {
@@ -146,7 +138,6 @@ test('init recommends a first topic that works, and the course', async () => {
   const { out } = await succeed('kafka-lab init --seed 7 --brokers 2', { showsOutput: true });
   expect(out).toMatch(/kafka-lab learn\n$/);
   await succeed(/kafka-topics .*?factor \d/s.exec(out)![0].replace('\\\n', ''));
-  expect((await succeed('kafka-lab init --force')).out).toMatch(/First lab: kafka-lab lab start 1\n$/);
 });
 
 test('produce says on a terminal that it has created a topic', async () => {
@@ -176,8 +167,8 @@ test('the hint for a static setting gives the command that changes it', async ()
   expect(await hintFor(`--broker 2 --add-config ${setting}`)).toContain('are in sync: kafka-lab broker restart ID');
 });
 
-test('a pipe keeps its guess', async () => {
-  expect(guessIn(await terminalFolder().run('kafka-lab wait 5m', { isTerminal: false }))).toBe('init');
+test('a pipe gets the guess of a terminal', async () => {
+  expect(guessIn(await terminalFolder().run('kafka-lab wait 5m', { isTerminal: false }))).toBe('clock advance 5m');
 });
 
 test('each meaning names a command that exists', async () => {

@@ -77,7 +77,7 @@ test('the findings of lab lint are Korean, except in JSON', () => {
 test('the table of lab report is Korean, and its CSV is English', () => {
   for (const command of ['start 2', 'hand-in --name Kim --out kim.json', 'quit'])
     expect(sandbox.run(`kafka-lab lab ${command}`).exitCode).toBe(0);
-  expect(inKorean('lab report kim.json').stdout).toMatch(/^이름 +실습 +마친 단계.*\nKim .* 아니요 +0개 중 0개/);
+  expect(inKorean('lab report kim.json').stdout).toMatch(/^이름 +실습 +점수.*\nKim .* 아니요 +0 +0개 중 0개/m);
   expect(inKorean('lab report kim.json --format csv').stdout).toMatch(/^Name,Lab,Steps done,.*\nKim,.*,no,0 of 0,/);
 });
 

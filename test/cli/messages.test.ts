@@ -51,7 +51,7 @@ test('a record that the leader refuses is listed once for all its attempts, and 
   expect(refused.err.trimEnd().split('\n')).toHaveLength(3);
   expect((await lastOutputOf('kafka-lab events --problems')).match(/NOT_ENOUGH_REPLICAS: 1 in sync/g)).toHaveLength(1);
   expect(await lastOutputOf('kafka-lab ledger --problems')).toMatch(
-    /^no .* refused\n {4}NOT_ENOUGH_REPLICAS\na: 0 .*; 1 refused/,
+    /^a-0, acks=all: an error\n +- +no +on none +refused +NOT_ENOUGH_REPLICAS\na: 0 .*; 1 refused/,
   );
   expect(await lastOutputOf('kafka-lab verify')).not.toContain('broken');
   expect(await lastOutputOf('kafka-lab undo', 'kafka-lab events --problems')).not.toContain('NOT_ENOUGH_REPLICAS');
@@ -113,19 +113,18 @@ test('status lists a group without a coordinator, and explain names the partitio
 test('a subcommand without its parent, a number without a unit and an invalid id get advice', async () => {
   await lastOutputOf('kafka-lab init --seed 7');
   const refused = async (command: string) => (await console.run(command)).err;
-  expect(await refused('kafka-lab kill 2')).toContain('Did you mean kafka-lab broker kill 2, or');
+  expect(await refused('kafka-lab kill 2')).toContain('Did you mean kafka-lab broker kill 2?');
   expect(await refused('kafka-lab clock advance 20')).toContain('error: 20 what? Write 20s, 20m or 20h.');
   expect(await refused('kafka-lab broker kill x')).toContain("'x' is not a valid value of the argument <id>");
 });
 
 test.each([
-  ['check', '(Did you mean kafka-lab lab check?)'],
-  ['restart 2', '(Did you mean kafka-lab broker stop 2 && kafka-lab broker start 2?)'],
+  ['restart 2', '(Did you mean kafka-lab broker restart 2?)'],
   ['broker 2 stop', '(Did you mean kafka-lab broker stop 2?)'],
   ['stop broker 1', '(Did you mean kafka-lab broker stop 1?)'],
   ['list brokers', '(Did you mean kafka-lab broker list?)'],
   ['start lab 1', '(Did you mean kafka-lab lab start 1?)'],
-  ['restart broker 2', '(Did you mean kafka-lab broker stop 2 && kafka-lab broker start 2?)'],
+  ['restart broker 2', '(Did you mean kafka-lab broker restart 2?)'],
   ['elect preferred', 'localhost:9092 --election-type preferred --all-topic-partitions?)'],
   ['unclean', 'localhost:9092 --election-type unclean --topic TOPIC --partition 0?)'],
   ['topic --list', '(Did you mean kafka-topics --bootstrap-server localhost:9092 --list?)'],

@@ -73,9 +73,9 @@ test('every suggested command of kafka-lab parses, whatever options were typed',
   }));
 
 test.each([
-  ['restart 3 --broker-config num.io.threads=4', 'stop 3 && kafka-lab broker start 3 --broker-config num.io.threads=4'],
-  ['broker 3 restart --no-wait', 'stop 3 && kafka-lab broker start 3 --no-wait'],
-  ['restart 3 --after 5s', 'stop 3 && kafka-lab broker start 3'],
+  ['restart 3 --broker-config num.io.threads=4', 'restart 3 --broker-config num.io.threads=4'],
+  ['broker 3 restart --no-wait', 'broker restart 3'],
+  ['restart 3 --after 5s', 'broker restart 3'],
   ['kill broker 3 --no-wait', 'kill 3'],
   ['stop broker', 'stop --help'],
   ['topics --list --format json', '9092 --list'],

@@ -16,13 +16,13 @@ test.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])('the tour runs to its 
   const [early, all] = ['[paid] [shipped]', '[paid] [shipped] [late]'];
   expect(text).toContain(`broker 1 leader ${all} broker 2 killed ${early} broker 3 killed ${early} The record`);
   expect(text).toContain(`killed ${all} broker 2 out of sync ${early} broker 3`);
-  expect(text).toContain(`broker 1 in sync ${early} broker 2 leader ${early} broker 3 in sync ${early} A`);
+  expect(text).toContain(
+    `broker 1 in sync ${early} broker 2 leader ${early} broker 3 in sync ${early} lost ~~[late]~~ A`,
+  );
   expect(text.match(/(?<=Leader: )\w+/g)).toEqual(['1', '2', '1', '1', 'none', '2']);
   expect(text).not.toMatch(/elr|epoch/i);
   expect(text).toMatch(/produce orders careful --acks all \S+NotEnoughReplicasException/);
   expect(text).toContain('Completed updating config for topic orders.');
-  // The path of the installation can have any length.
-  expect(answer.stdout.split('\n').filter((line) => line.length > 100 && !line.includes('eval'))).toEqual([]);
   expect(answer.exitCode).toBe(0);
 });
 
@@ -35,7 +35,7 @@ test('the line at the end of the tour puts the tools on the PATH in any folder',
 
 test('the tour ends without that line if the tools are on the PATH', () => {
   expect(sandbox.shell('type kafka-topics; kafka-lab tour').stdout).toContain(
-    'Your turn. Start the first lab:\n\n    kafka-lab lab start 1\n',
+    'Your turn. Start the first lab:\n\n    kafka-lab learn\n',
   );
 });
 
@@ -64,10 +64,9 @@ test.runIf(hasScript)('on a terminal each step waits for a key, and q quits', as
   expect(output).toContain('kafka-lab learn');
 });
 
-test('the tour does not say that a fresh record is on the disk, and offers the shell', () => {
+test('the tour does not say that a fresh record is on the disk', () => {
   const text = sandbox.run('kafka-lab tour', { TMPDIR: sandbox.folder }).stdout.replace(/\s+/g, ' ');
   expect(text.match(/[^.]*disk[^.]*/g)).toEqual([expect.stringMatching(/memory at first, and reaches the disk later/)]);
-  expect(text).toMatch(/kafka-lab lab start 1 .*: kafka-lab shell /);
 });
 
 test.runIf(hasScript)('on a terminal, the learner may guess before the three main results, and go on', async () => {

@@ -91,7 +91,7 @@ test('createCluster runs commands, restores a snapshot and leaves no files', asy
   ];
   computer.write(
     'test.cjs',
-    `require(${JSON.stringify(packageFolder)}).createCluster().then(async (cluster) => {
+    `require(${JSON.stringify(packageFolder)}).createCluster({ throwOnFailure: false }).then(async (cluster) => {
       const results = await Promise.all(${JSON.stringify(commands)}.map((command) => cluster.run(command)));
       await cluster.close();
       console.log(results.map(({ exitCode }) => exitCode).join(), results.at(-1).stdout.trim());
@@ -108,7 +108,7 @@ test('a script has the same clock and files in cluster.shell, a runbook and kafk
   const expected = { stdout: '01:00\n', stderr: '', exitCode: 0 };
   computer.write(
     'test.cjs',
-    `require(${JSON.stringify(packageFolder)}).createCluster().then(async (cluster) => {
+    `require(${JSON.stringify(packageFolder)}).createCluster({ throwOnFailure: false }).then(async (cluster) => {
       const { stdout, stderr } = await cluster.shell(${JSON.stringify(`${init}; ${script}`)});
       await cluster.close();
       process.stdout.write(stdout + stderr);

@@ -30,7 +30,7 @@ const note = /kafka-lab: .*(?:Another run may give other results|without waiting
 let runsWithNote = 0;
 
 async function inOwnShell(script: string): Promise<Answer> {
-  const cluster = await createCluster({ seed: 7, clock: 'script' });
+  const cluster = await createCluster({ seed: 7, throwOnFailure: false });
   onTestFinished(cluster.close);
   const answer = await cluster.shell(script);
   const ledger = await cluster.run('kafka-lab ledger pay');

@@ -188,6 +188,6 @@ describe('while a replica moves from directory a to b', () => {
   it('the loss of a is the loss of the replica', async () => {
     await shell.ok('kafka-lab broker stop 2 1', 'kafka-lab fault lose-disk 2');
     await shell.ok('kafka-lab fault lose-disk 1 --dir /var/kafka/a-1');
-    expect(await run('kafka-lab ledger t --summary')).toContain('10 lost: disk of broker 1 lost');
+    expect(await run('kafka-lab ledger t --summary')).toMatch(/10 lost: disk of broker 2 .*; disk of broker 1 lost/);
   });
 });

@@ -78,7 +78,7 @@ describe.each(testedProfiles)('cut links: %s', (profile) => {
     expect(await isr()).toEqual(['1', '2', '3']);
     const ledger = await console.ok('kafka-lab ledger');
     expect(ledger).toMatch(
-      /old .* lost\n +cause: clean election of broker 2, while the old leader still accepted writes/,
+      /old .* lost +cause: clean election of broker 2, while the old leader still accepted writes/,
     );
     expect(ledger).toMatch(/new .* on 1,2,3 +committed/);
     expect((await console.ok('kafka-lab verify')).split('\n').filter((line) => /^(broken|fails)/.test(line))).toEqual(
@@ -234,7 +234,9 @@ test.each([
   await console.ok(...[failure, 'clock advance 30s', end, 'clock advance 10s'].map((words) => `kafka-lab ${words}`));
   expect((await console.ok('kafka-lab status')).includes('Two leaders')).toBe(leadsOn);
   await console.run(...write(9093, 'after', '1'));
-  expect(/^after .* epoch 0 /m.test(await console.ok('kafka-lab ledger'))).toBe(leadsOn);
+  expect(/, epoch 0, .*\n(?: +offset .*\n)*? +offset \d+ +after /.test(await console.ok('kafka-lab ledger'))).toBe(
+    leadsOn,
+  );
   await console.ok('kafka-lab fault clear', 'kafka-lab clock advance 10s', 'kafka-lab verify');
   expect(await isr()).toEqual(['2', '3']);
 });

@@ -13,7 +13,7 @@ const { createCluster } = createRequire(import.meta.url)('kafka-lab');
 
 /** Plays the story's first steps. */
 async function play(stepCount: number, acks = 'all') {
-  const cluster = await createCluster({ seed: Number(storyInit.split(' ').at(-1)) });
+  const cluster = await createCluster({ seed: Number(storyInit.split(' ').at(-1)), throwOnFailure: false });
   onTestFinished(cluster.close);
   const failed: string[] = [];
   const count = storySetUp.length + storySteps.slice(0, stepCount).flatMap(({ commands }) => commands).length;
@@ -26,12 +26,12 @@ async function play(stepCount: number, acks = 'all') {
 
 test.each([
   [0, ['orders-0 leader 1', 'orders-0 isr 1,2,3'], /none of these lost/],
-  [1, ['orders-0 leader 1'], /^paid .* acks=1: the leader got it +on 1 /m],
-  [2, ['orders-0 leader 2'], /^paid .* on 1 +lost$/m],
-  [3, ['orders-0 isr 1,2,3', 'happened truncation of orders-0'], /^paid .* on none +lost$/m],
+  [1, ['orders-0 leader 1'], /acks=1: the leader got it\n.* paid +on 1 /],
+  [2, ['orders-0 leader 2'], / paid +on 1 +lost /],
+  [3, ['orders-0 isr 1,2,3', 'happened truncation of orders-0'], / paid +on none +lost /],
   [4, ['orders-0 leader 1', 'orders-0 isr 1,2,3'], /2 records written.*none of these lost/],
-  [5, ['orders-0 leader 2'], /^paid .* no answer +on 1 +gone\npaid .* the ISR got it +on 2,3 +committed$/m],
-  [6, ['orders-0 isr 1,2,3', 'records orders lost none'], /on none +gone\npaid .* on 1,2,3 +committed$/m],
+  [5, ['orders-0 leader 2'], /no answer\n.* paid +on 1 +gone\n.* the ISR got it\n.* paid +on 2,3 +committed$/m],
+  [6, ['orders-0 isr 1,2,3', 'records orders lost none'], / paid +on none +gone\n.*\n.* paid +on 1,2,3 +committed$/m],
 ])('after %i steps, the cluster is as the text says', async (stepCount, checks, fate) => {
   const { cluster, failed, ledger } = await play(stepCount);
   expect(await cluster.run(['kafka-lab', 'assert', ...checks])).toMatchObject({ exitCode: 0 });
@@ -42,7 +42,7 @@ test.each([
 test('the second accident also loses its record with acks=1', async () => {
   const { cluster } = await play(5, '1');
   await cluster.run('kafka-lab clock advance 20s');
-  expect((await cluster.run('kafka-lab ledger orders')).stdout).toMatch(/^paid .* lost$/m);
+  expect((await cluster.run('kafka-lab ledger orders')).stdout).toMatch(/ paid +on 1 +lost /);
 });
 
 test('only a story that has begun and not ended has a way back', () => {

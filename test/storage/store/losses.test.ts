@@ -51,7 +51,7 @@ test('the ledger does not name a lost log directory that had only other partitio
   expect(ledger).not.toContain('disk of broker 1 lost');
 });
 
-test('if no election lost a record, the ledger blames the disk that was lost last', async () => {
+test('if no election lost a record, the ledger blames the disks in the order of their loss', async () => {
   const ledger = await run(
     'kafka-lab init --profile 2.8-zk --seed 7',
     `kafka-topics ${servers} --create --topic t --replica-assignment 1:2`,
@@ -64,7 +64,7 @@ test('if no election lost a record, the ledger blames the disk that was lost las
     'kafka-lab fault lose-disk 1',
     'kafka-lab ledger t',
   );
-  expect(ledger).toContain('1 lost: disk of broker 1 lost');
+  expect(ledger).toContain('cause: disk of broker 2 lost, and then disk of broker 1 lost');
 });
 
 test.each(['2.8-zk', '4.3-kraft'])('in %s, a cancelled move remains the reason for its loss', async (profile) => {

@@ -37,10 +37,10 @@ function ask(options, name: string | undefined) {
 
 describe('the advice', () => {
   test.each([
-    ['Nothing to change.', minIsr(2), sites('abc', 'abc')],
-    ['Nothing to change for the failures that', minIsr(2), sites('abc')],
-    ['Nothing to change for the failures that', { ...minIsr(2), init: '--controllers 1' }, {}],
-    ['Nothing to change for this question.', { replicas: '1' }, { goal: 'lose' }],
+    ['Nothing to change for one failure.', minIsr(2), sites('abc', 'abc')],
+    ['Nothing to change for one failure, as far as', minIsr(2), sites('abc')],
+    ['Nothing to change for one failure, as far as', { ...minIsr(2), init: '--controllers 1' }, {}],
+    ['Nothing to change for one failure.', { replicas: '1' }, { goal: 'lose' }],
     ['most: acks=all.', minIsr(2), { acks: 1 }],
     ['most: acks=all, plus 3 replicas', { ...minIsr(2), replicas: '1:2' }, { acks: 1 }],
     [

@@ -38,9 +38,9 @@ test("a script does not write to Kafka's own topic", async () => {
   expect(await console.ok('kafka-lab tolerance --script stop')).toMatch(/of __consumer_offsets.*--topic orders /s);
 });
 
-test('a pipe gets the new column and the new row only with a new option', async () => {
+test('a pipe gets the column of reads and the row of a rack that is cut off', async () => {
   const question = `${single} --brokers 1 --broker-config broker.rack=a`;
-  expect(await console.ok(question)).not.toMatch(/Stop reads|rack-cut/);
+  expect(await console.ok(question)).toMatch(/Stop reads.*^rack-cut /ms);
   expect(await console.ok(`${question} --goal stop`)).toMatch(/Stop reads.*^rack-cut .*has no working leader/ms);
 });
 

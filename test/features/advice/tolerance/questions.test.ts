@@ -10,14 +10,13 @@ describe('the numbers that the options ask about', () => {
   const textOf = (questions) => questions.map(({ kind, goal }) => `${kind} ${goal}`).join(', ');
 
   test.each([
-    [{}, { piped: usual, shown: all, advised: all, told: usual, required: usual }],
-    [{ racks: ['a'] }, { piped: all, shown: all, advised: all, told: all, required: usual }],
-    [{ controllerRacks: ['a'] }, { piped: all, told: all }],
-    [{ kind: 'crash' }, { piped: usual, told: usual, advised: 'crash stop, crash lose, crash read' }],
+    [{}, { shown: all, advised: all, told: usual, required: usual }],
+    [{ racks: ['a'] }, { shown: all, advised: all, told: all, required: usual }],
+    [{ controllerRacks: ['a'] }, { told: all }],
+    [{ kind: 'crash' }, { told: usual, advised: 'crash stop, crash lose, crash read' }],
     [
       { kind: 'rack-cut' },
       {
-        piped: all,
         advised: 'rack-cut stop, rack-cut lose, rack-cut read',
         told: 'rack-cut stop, rack-cut lose, rack-cut read',
         required: 'rack-cut stop, rack-cut lose',
@@ -25,16 +24,15 @@ describe('the numbers that the options ask about', () => {
     ],
     [
       { goal: 'read' },
-      { piped: all, advised: 'crash read, rack-cut read', told: 'crash read, rack-cut read', required: 'crash read' },
+      { advised: 'crash read, rack-cut read', told: 'crash read, rack-cut read', required: 'crash read' },
     ],
-    [{ script: 'lose' }, { piped: 'crash lose', shown: 'crash lose' }],
-    [{ script: 'read' }, { piped: 'crash read, rack-cut read' }],
-    [{ script: 'lose', goal: 'stop', kind: 'rack-cut' }, { piped: 'rack-cut lose' }],
+    [{ script: 'lose' }, { shown: 'crash lose' }],
+    [{ script: 'read' }, { shown: 'crash read, rack-cut read' }],
+    [{ script: 'lose', goal: 'stop', kind: 'rack-cut' }, { shown: 'rack-cut lose' }],
   ])('for %j', (options, expected) => {
     const questions = new Questions(options);
     const table = new Questions({}).toAnswer(kinds);
     expect({
-      piped: textOf(questions.toAnswer(kinds).filter(questions.isPiped)),
       shown: textOf(questions.toAnswer(kinds)),
       advised: textOf(table.filter(questions.isAsked)),
       told: textOf(table.filter(questions.mayBeTold)),

@@ -161,7 +161,7 @@ describe('a failed check prints the actual value, the expected one, and the reas
     ['orders-7 leader 1', 'there is no partition orders-7', ['topic orders has 2 partitions']],
     ['group other lag none', 'there is no group other', ['no consumer has joined it or committed an offset']],
     ['znode /controller exists', 'there is no ZooKeeper', ['this cluster uses KRaft']],
-    ['happened unclean election', 'the event "unclean election" has not happened yet', []],
+    ['happened unclean election', 'no partition has had an unclean election yet', []],
   ])('%s', (check, says, because) => {
     expect(verdicts('kraft', [check])).toEqual([{ check, holds: false, says, because }]);
   });

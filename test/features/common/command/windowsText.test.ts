@@ -62,7 +62,7 @@ describe('for cmd and PowerShell', () => {
 
   test('help, status and the tour have no comment and no backslash behind a command', async () => {
     await run('kafka-lab init');
-    for (const line of ['kafka-lab --help', 'kafka-lab status', 'kafka-lab tour']) {
+    for (const line of ['kafka-lab help --all', 'kafka-lab status', 'kafka-lab tour']) {
       const text = await run(line);
       expect(text).toMatch(/kafka-topics --bootstrap-server \S+ --create/);
       expect(text).not.toMatch(/ \\$|\S +# |PowerShell\./m);

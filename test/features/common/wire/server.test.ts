@@ -57,9 +57,10 @@ const fetchRequest = (fetchOffset: number, maxWaitMs: number) => ({
 describe('a port', () => {
   test('lists the requests that brokers and controllers of the release support', async () => {
     const served = serve();
-    const broker = await (await served.client(1)).ask('ApiVersions', 3, {});
+    const software = { clientSoftwareName: 'raw', clientSoftwareVersion: '1' };
+    const broker = await (await served.client(1)).ask('ApiVersions', 3, software);
     expect(broker.apiKeys).toHaveLength(75);
-    const controller = await (await served.client(101)).ask('ApiVersions', 3, {});
+    const controller = await (await served.client(101)).ask('ApiVersions', 3, software);
     expect(controller.apiKeys).toHaveLength(41);
   });
 

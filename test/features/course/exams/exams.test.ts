@@ -72,7 +72,8 @@ test('a learner takes a copy without answers in Korean, and the report computes 
   expect(run('exam next').stderr).toContain('--skip');
   expect(run('exam start copy.yaml').stderr).toContain('--again');
   play(`exam answer ${choices.indexOf('하나') + 1}`);
-  expect(play('exam next')).toContain('kafka-lab exam next');
+  expect(play('exam next')).toContain('2문항 중 2번');
+  expect(play('drill')).toContain('kafka-lab exam next');
   play('drill diagnose slow-follower');
   for (const id of [1, 2, 3]) play(`drill repair disk ${id}`);
   expect(jsonOf('exam next').task).toBeNull();

@@ -118,13 +118,13 @@ describe('a hidden block', () => {
 describe('goals', () => {
   const goals = ['- One is down.', '  broker 3 stopped', '  pay-0 isr 1,2', '- All is kept.', '  no record lost'];
 
-  test('answer for their checks on a terminal. A hint and a pipe have the details', async () => {
+  test('answer for their checks. A hint has the details', async () => {
     const { type, inPipe, firstScreen } = await shellWith(labWith(block('check', ...goals)));
     expect(firstScreen).toMatch(/One is down\. . All is kept\./);
     expect(await type('check')).toMatch(/^✗ Not reached: One is down\. ✓ All is kept\. The step is not done/);
     expect(await type('hint')).toMatch(/^✗ Not reached: One is down\. .*broker 3.*pay-0/);
-    expect(inPipe('kafka-lab lab check')).toMatch(/^✗ .*broker 3.*\n✗ .*pay-0/);
-    expect(inPipe('kafka-lab lab hint')).toMatch(/^✗ One is down\.\n/);
+    expect(inPipe('kafka-lab lab check')).toMatch(/^✗ Not reached: One is down\.\n✓ All is kept/);
+    expect(inPipe('kafka-lab lab hint')).toMatch(/^✗ Not reached: One is down\.\n.*broker 3.*pay-0/s);
     expect(await type('kafka-lab broker stop 3')).toContain('✓ One is down. ✓ All is kept. Step 1 is done.');
   });
 

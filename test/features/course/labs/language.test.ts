@@ -15,7 +15,7 @@ test('--lang switches a running lab, and keeps its progress', async () => {
 
 test('after a Korean tour, the suggested commands are Korean too', async () => {
   const [, end] = (await new User().ok('kafka-lab tour --lang ko')).split('kafka-lab tolerance');
-  expect(end).toMatch(/--lang ko\n[\s\S]*lab start 1 --lang ko\n[\s\S]*kafka-lab init --lang ko\n$/);
+  expect(end).toMatch(/--lang ko\n[\s\S]*kafka-lab learn --lang ko\n[\s\S]*kafka-lab init --lang ko\n$/);
 });
 
 test.each(['--lang ko', '--lang=ko'])('kafka-lab %s prints the short welcome in Korean', async (option) => {

@@ -70,11 +70,12 @@ function neededByExercise(id: string, language: string): readonly string[] {
   );
 }
 
-/** The commands that the first drill lists at its start. */
+/** The commands that `kafka-lab drill` lists. The start of the first drill points to it. */
 let inBriefing: readonly string[];
 beforeAll(() => {
   const sandbox = new Sandbox();
-  const briefing = sandbox.run(`kafka-lab drill start ${firstDrill.name} --seed 1`).stdout;
+  expect(sandbox.run(`kafka-lab drill start ${firstDrill.name} --seed 1`).stdout).toMatch(/: kafka-lab drill$/m);
+  const briefing = sandbox.run('kafka-lab drill').stdout;
   sandbox.remove();
   inBriefing = briefing.match(/(?<=^ {2})kafka-lab [a-z ]+/gm)!.flatMap(namesInCommand);
 });

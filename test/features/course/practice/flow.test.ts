@@ -34,7 +34,7 @@ test('at a prompt, a skipped exercise shows its answer and stays; in a pipe, the
   expect(await atPrompt('skip')).toMatch(/The answer is .*3.* It does not answer.*Enter goes on/);
   expect(await atPrompt('answer 2')).toContain('✗');
   expect(await atPrompt('next')).toContain('2/3');
-  expect((await succeed('kafka-lab practice skip')).out).toMatch(/a\.json\n\n3\/3/);
+  expect((await succeed('kafka-lab practice skip')).out).toMatch(/a\.json\n+The answer is .*\n\n3\/3/);
   expect(await atPrompt('answer 2 or 3')).toContain('unclear');
   expect(await atPrompt('answer broker 3')).toContain('✓');
   expect(await atPrompt('answer 2')).not.toContain('✓');

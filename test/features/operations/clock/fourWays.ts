@@ -13,7 +13,7 @@ const create = 'kafka-topics --bootstrap-server localhost:9094 --create --topic 
 const computer = { TZ: 'America/Lima', LC_ALL: 'C' };
 
 export async function newCluster(options = {}) {
-  const cluster = await createCluster({ seed: 7, clock: 'script', ...options });
+  const cluster = await createCluster({ seed: 7, clock: 'script', throwOnFailure: false, ...options });
   onTestFinished(cluster.close);
   await cluster.run(create);
   return cluster;

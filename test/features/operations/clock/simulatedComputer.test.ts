@@ -4,7 +4,7 @@ import { processesFromPs } from '../../../../src/host/node/processList';
 import { inRunbook, newCluster, newSandbox, outputInFourWays } from './fourWays';
 
 const pay = '--bootstrap-server localhost:9094 --topic pay';
-const manual = { start: 'kafka-lab init --seed 7 --quiet' };
+const manual = { start: 'kafka-lab init --seed 7 --quiet --clock manual' };
 
 afterEach(() => vi.unstubAllEnvs());
 

@@ -62,10 +62,8 @@ test.runIf(hasScript)('with a live clock, a consumer on a terminal waits for the
   expect(aheadMs()).toBeLessThan(10_000);
   expect(sandbox.run('kafka-lab share').exitCode).toBe(0);
 
-  expect(await sandbox.onTerminal(`${consume} 600000 | cat`, [])).toContain(
-    "moved the cluster's clock ahead by 10 min",
-  );
-  expect(aheadMs()).toBeGreaterThan(590_000);
+  expect(await sandbox.onTerminal(`${consume} 600000 | cat`, [])).toContain('TimeoutException');
+  expect(aheadMs()).toBeLessThan(10_000);
   sandbox.run('kafka-lab fault pause 3');
   expect(await sandbox.onTerminal(`kafka-topics ${server} --list`, [])).toContain("moved the cluster's clock ahead");
 });

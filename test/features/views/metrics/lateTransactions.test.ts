@@ -21,7 +21,7 @@ test('the leader counts a transaction that is open five minutes after the longes
     'kafka-lab clock advance 17m',
   );
   expect(await valuesIn(user, 'unlistedMetrics')).toEqual([0, 0, 0]);
-  expect(await user.ok('kafka-lab metrics')).not.toContain(name);
+  expect(await user.ok('kafka-lab metrics')).toMatch(new RegExp(`^All metrics are healthy.*${name} +0 +0 +0`, 's'));
 
   await user.ok('kafka-lab clock advance 1m');
   expect(await valuesIn(user, 'metrics')).toEqual([0, 1, 0]);

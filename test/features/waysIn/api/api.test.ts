@@ -21,7 +21,7 @@ const consume = `kafka-console-consumer ${servers} --topic orders --from-beginni
 const newFolder = () => mkdtempSync(join(tmpdir(), 'api-'));
 
 async function newCluster(options = {}) {
-  const cluster = await createCluster({ seed: 7, ...options });
+  const cluster = await createCluster({ seed: 7, throwOnFailure: false, ...options });
   onTestFinished(cluster.close);
   return cluster;
 }
@@ -56,7 +56,9 @@ describe('createCluster', () => {
       .map(([, name]) => name.replace(/-(.)/g, (_, letter) => letter.toUpperCase()))
       .filter((name) => !['force', 'quiet', 'kafkaHome'].includes(name));
     const { message } = await createCluster({ unknown: 1 }).catch((error) => error);
-    expect(message.split('It has: ')[1].split(', ').sort()).toEqual([...ofInit, 'language', 'throwOnFailure'].sort());
+    expect(message.split('It has: ')[1].split(', ').sort()).toEqual(
+      [...ofInit, 'language', 'report', 'throwOnFailure'].sort(),
+    );
   });
 
   test('loads an export', async () => {
@@ -208,7 +210,8 @@ describe('throwOnFailure', () => {
   const stop = 'kafka-lab broker stop 9';
 
   test('gives an error with the command, its exit code and its output, and the cluster still works', async () => {
-    const cluster = await newCluster({ throwOnFailure: true });
+    const cluster = await createCluster({ seed: 7 });
+    onTestFinished(cluster.close);
     const result = await cluster.run(stop, { throwOnFailure: false });
     const error = await cluster.run(stop.split(' ')).catch((thrown) => thrown);
     expect(error).toBeInstanceOf(Error);
@@ -218,7 +221,9 @@ describe('throwOnFailure', () => {
     expect({ ...error }).toEqual({ name: 'CommandError', command: stop, ...result });
     expect(error.message).toBe(`The command failed with exit code 1: ${stop}\n${result.stderr.trimEnd()}`);
     expect((await cluster.run(createOrders)).exitCode).toBe(0);
-    await expect(cluster.run(`${consume} --max-messages 1`)).rejects.toThrow(/exit code 130.*waited for ever/s);
+    const idle = `${consume} --max-messages 1`;
+    expect((await cluster.run(idle)).exitCode).toBe(130);
+    await expect(cluster.shell(`set -e; ${idle}`)).rejects.toThrow(/exit code 130.*waited for ever/s);
   });
 
   test('works for one call', async () => {
@@ -274,7 +279,7 @@ describe('clusters in one process', () => {
     const before = processNow();
     const seen = new Set();
     const watcher = setInterval(() => seen.add(processNow()), 1);
-    const cluster = await createCluster({ seed: 7, timeZone: 'Asia/Seoul' });
+    const cluster = await createCluster({ seed: 7, timeZone: 'Asia/Seoul', throwOnFailure: false });
     await cluster.serve();
     for (const command of [createOrders, consume, 'kafka-lab lab start 4', 'kafka-lab lab check'])
       await cluster.run(command);

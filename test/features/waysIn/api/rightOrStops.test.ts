@@ -7,7 +7,7 @@ const { createCluster } = createRequire(import.meta.url)('kafka-lab');
 const topics = 'kafka-topics --bootstrap-server localhost:9092';
 let cluster: Cluster;
 beforeAll(async () => {
-  cluster = await createCluster({ seed: 7 });
+  cluster = await createCluster({ seed: 7, throwOnFailure: false });
   await cluster.shell(`${topics} --create --topic pay --replica-assignment 1:2:3; kafka-lab broker stop 3`);
 });
 afterAll(() => cluster.close());
@@ -71,7 +71,7 @@ describe('a missing part of bash ends the whole script', () => {
   );
 
   test('also in a container', async () => {
-    const own = await createCluster({ seed: 7 });
+    const own = await createCluster({ seed: 7, throwOnFailure: false });
     onTestFinished(own.close);
     const result = await own.shell(`echo 'services: { kafka: { image: "apache/kafka:3.9.0" } }' > compose.yaml
       kafka-lab init --force --compose compose.yaml >/dev/null 2>&1

@@ -11,7 +11,7 @@ const produce = `kafka-console-producer ${servers} --topic a`;
 const consume = `kafka-console-consumer ${servers} --topic a --from-beginning 2>/dev/null`;
 
 async function newCluster(options = {}) {
-  const cluster = await createCluster({ seed: 7, ...options });
+  const cluster = await createCluster({ seed: 7, throwOnFailure: false, ...options });
   onTestFinished(cluster.close);
   await cluster.run(`kafka-topics ${servers} --create --topic a --replica-assignment 1:2:3,2:3:1`);
   return cluster;

@@ -22,7 +22,7 @@ test('only the first start with -daemon says how to kill the node', async () => 
   const start = 'kafka-server-start -daemon config/server.properties';
   expect(await shell.type(start)).toContain('kafka-lab broker kill 0');
   await shell.type('kafka-lab broker stop 0');
-  expect(await shell.type(start)).toBe('');
+  expect(await shell.type(start)).toMatch(/^kafka-lab: Broker 0 is running again\.(?!.*kill)/s);
 });
 
 test('help says that other programs are real', async () => {

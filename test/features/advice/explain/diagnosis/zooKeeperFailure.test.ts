@@ -10,7 +10,7 @@ async function clusterAfter(commands: readonly string[], profile = '3.9-zk') {
   const lab = async (...lines: readonly string[]) => {
     let printed = '';
     for (const line of lines) {
-      const { out, err } = await folder.succeed(`kafka-lab ${line}`);
+      const { out, err } = await folder.succeed(`kafka-lab ${line}`, { variables: { KAFKA_LAB_REPORT: '' } });
       printed = out + err;
     }
     return printed.replace(/\s+/g, ' ');

@@ -140,6 +140,8 @@ describe('a lab', () => {
   });
 
   test('suggests the right command for a mistyped one', () => {
+    runAll('kafka-lab lab start 1');
+    expect(sandbox.run('kafka-lab check').stderr).toContain('(Did you mean kafka-lab lab check?)');
     expect(sandbox.run('kafka-lab lab chekc')).toMatchObject({
       stderr: "error: unknown command 'chekc' (Did you mean check?) (see --help)\n",
       exitCode: 2,

@@ -26,8 +26,6 @@ describe('lab run --update', () => {
     ['a byte order mark and CR LF', (text) => Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`)],
     ['CR', (text) => Buffer.from(text.replaceAll('\n', '\r'))],
     ['mixed line ends', (text) => Buffer.from(text.replace('Stop\n', 'Stop\r\n'))],
-    ['UTF-16 LE', (text) => utf16(text.replaceAll('\n', '\r\n'))],
-    ['UTF-16 BE', (text) => utf16(text).swap16()],
   ])('changes only the output in a file with %s', (_, encode) => {
     fs.writeFileSync(at('real.md'), encode(labText('mine', 'old')), { mode: 0o640 });
     fs.symlinkSync('real.md', at('mine.md'));
@@ -36,6 +34,15 @@ describe('lab run --update', () => {
     expect(fs.readFileSync(at('real.md'))).toEqual(encode(labText('mine')));
     expect(fs.statSync(at('mine.md'))).toMatchObject({ mode });
     expect(fs.readdirSync(sandbox.folder).join()).not.toContain('backup');
+  });
+
+  test.each([
+    ['LE', (text: string) => utf16(text)],
+    ['BE', (text: string) => utf16(text).swap16()],
+  ])('writes a file in UTF-16 %s as UTF-8 with a byte order mark', (_, encode) => {
+    fs.writeFileSync(at('mine.md'), encode(labText('mine', 'old')));
+    expect(lab('run mine.md --yes --update').exitCode).toBe(0);
+    expect(fs.readFileSync(at('mine.md'), 'utf8')).toBe(`\ufeff${labText('mine')}`);
   });
 
   const ansi = Buffer.concat([Buffer.from(labText('mine', 'old')), Buffer.from('c5e4c7c8', 'hex')]);
@@ -52,10 +59,10 @@ describe('lab run --update', () => {
     expect([fs.readFileSync(at('mine.md')), fs.readFileSync(at(name))]).toEqual([before, bytes]);
   });
 
-  test('is the only command that refuses a lab in CP949', () => {
+  test.each(['start', 'lint'])('a lab in CP949 is refused by lab %s too', (command) => {
     fs.writeFileSync(at('mine.md'), ansi);
-    expect(lab('start mine.md --yes').exitCode).toBe(0);
-    expect(failed(lab('lint mine.md --yes')).stdout).toContain('warning: The encoding of mine.md');
+    const { stdout, stderr } = failed(lab(`${command} mine.md --yes`));
+    expect(stdout + stderr).toContain('mine.md is not UTF-8');
   });
 
   test('keeps what the author saves during the run', () => {

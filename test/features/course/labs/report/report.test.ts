@@ -79,7 +79,7 @@ test('hand-ins give the right answers of a lab that the trainer lacks, and the p
   expect(page).toContain('&#60;script&#62;alert(&#34;&#38;&#34;)');
   expect(page).not.toMatch(/<(?:script|b|i)>|\b(?:src|href)=|url\(/);
   expect(page.slice(0, page.indexOf('<details>'))).not.toContain('alert');
-  expect(await user.ok('kafka-lab lab report .')).not.toMatch(/missed|Right answer:/);
+  expect(await user.ok('kafka-lab lab report .')).toContain('Right answer: the <b>second</b>');
   const inKorean = await user.ok('kafka-lab lab report . --format html --lang ko');
   expect(inKorean).toMatch(/<html lang="ko">[\s\S]*가장 많은 오답\(1명\)/);
 });
@@ -98,7 +98,7 @@ test("--format decides a file's content, or else its name does, and only a repor
   for (const [options, beginning] of [
     ['a.html --format csv', '\ufeffName,Lab,'],
     ['a.html', '<!doctype html>'],
-    ['a.html --format text', '== kafka-lab lab report ==\nName  Lab '],
+    ['a.html --format text', '== kafka-lab lab report ==\nNo learner'],
     ['a.html --format json', '{\n  "version": 1,\n  "kind": "lab-report",'],
     ['a.html --format html', '<!doctype html>'],
     ['a.JSON --by question', '{\n  "version": 1,\n  "kind": "lab-report-questions",'],
