@@ -16,7 +16,7 @@ export function addLearnCommand(program: Command, context: CliContext): void {
       new Option('--summary', 'show what you can do now, and what you have missed').conflicts(['menu', 'format']),
     )
     .addOption(
-      new Option('--real-cluster', 'show the page for real clusters; a pipe gets Markdown').conflicts([
+      new Option('--real-cluster', 'show the guide for real clusters; a pipe gets Markdown').conflicts([
         'menu',
         'format',
         'summary',

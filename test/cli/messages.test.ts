@@ -51,7 +51,7 @@ test('a record that the leader refuses is listed once for all its attempts, and 
   expect(refused.err.trimEnd().split('\n')).toHaveLength(3);
   expect((await lastOutputOf('kafka-lab events --problems')).match(/NOT_ENOUGH_REPLICAS: 1 in sync/g)).toHaveLength(1);
   expect(await lastOutputOf('kafka-lab ledger --problems')).toMatch(
-    /^a-0, acks=all: an error\n +- +no +on none +refused +NOT_ENOUGH_REPLICAS\na: 0 .*; 1 refused/,
+    /^a-0, acks=all: an error\n +- +no +on none +refused +NOT_ENOUGH_REPLICAS\n\na: 0 .*; 1 refused/,
   );
   expect(await lastOutputOf('kafka-lab verify')).not.toContain('broken');
   expect(await lastOutputOf('kafka-lab undo', 'kafka-lab events --problems')).not.toContain('NOT_ENOUGH_REPLICAS');

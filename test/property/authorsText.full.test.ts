@@ -8,7 +8,7 @@ import { Sandbox } from '../process/sandbox';
 import { pathsBelow } from '../projectFiles';
 import '../seed';
 
-// KAFKA_LAB_RELEASE names another built checkout to test. Version 1.9.0 fails.
+// KAFKA_LAB_RELEASE names another built checkout to test.
 const release = process.env.KAFKA_LAB_RELEASE;
 const sandbox = new Sandbox();
 afterAll(() => sandbox.remove());

@@ -139,7 +139,7 @@ test('a loss does not name an election that has only waited for a controller', a
   expect([...verdicts.tested.keys()]).toContain('a loss names the needed events, and no others');
 });
 
-// Release 1.7.0 or 1.9.0 makes a false claim in each of these clusters.
+// In each of these clusters, the obvious claim is false.
 test.each([
   [
     'the last member of the ISR has lost its disk',

@@ -40,7 +40,7 @@ test('what plain explain says holds for the whole of a cluster with several caus
 const planOf = (replicas) => JSON.stringify({ version: 1, partitions: [{ topic: 'pay', partition: 0, replicas }] });
 const move = 'kafka-reassign-partitions --bootstrap-server localhost:9092 --execute --reassignment-json-file plan.json';
 
-// Each change gives the answer of release 1.12.0.
+// Each change makes the answer wrong in a known way, which the judge must find.
 test.each([
   [
     'an outage that ends hides one that lasts',

@@ -88,7 +88,7 @@ describe.skipIf(!browserPath)('the page', () => {
     expect(await guide.locator('[data-state="finished"] summary').textContent()).toContain('broker stop 2');
   });
 
-  test('shows the end of the core path, and the page for real clusters', async () => {
+  test('shows the end of the core path, and the guide for real clusters', async () => {
     const visitor = new Visitor(await browser.open());
     const { guide, terminal, page } = visitor;
     const ids = courseLabs(projectFolder, 'en').flatMap(({ isCore, front }) => (isCore ? [front.id] : []));
@@ -98,7 +98,7 @@ describe.skipIf(!browserPath)('the page', () => {
     expect(await terminal.run(`for id in ${ids.join(' ')}; do ${store}; done; ls .kafka-lab/labs`)).toContain(ids[0]);
     await visitor.press('Labs');
     await visitor.waitForText(guide, /the end of the core path[\s\S]*A real cluster has no kafka-lab/);
-    await guide.locator('summary', { hasText: 'Read the page for real clusters' }).click();
+    await guide.locator('summary', { hasText: 'Read the guide for real clusters' }).click();
     await visitor.waitForText(guide, '--under-min-isr-partitions');
     expect(await accessibilityProblems(page)).toEqual([]);
     await visitor.press('한국어');

@@ -28,13 +28,13 @@ export function CourseEnd({ afterLab }: { readonly afterLab?: string }) {
   );
 }
 
-/** The page for real clusters. It is loaded when the learner opens it. */
+/** The guide for real clusters. It is loaded when the learner opens it. */
 export function RealClusterPage() {
   const [isOpen, setOpen] = useState(false);
   return (
     <details class="site-folded" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>
-        <strong>{translate(['Read the page for real clusters'])}</strong>
+        <strong>{translate(['Read the guide for real clusters'])}</strong>
       </summary>
       {isOpen && <RealClusterText />}
     </details>

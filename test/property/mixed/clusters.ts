@@ -60,7 +60,7 @@ export function mixedCluster(number: number): readonly string[] {
   ];
 }
 
-/** Release 1.12.0 makes a false or misleading claim in each of these. */
+/** In each of these, the obvious claim is false or misleading. */
 export const knownClusters: Readonly<Record<string, readonly string[]>> = {
   'an outage that ends hides one that lasts': [
     'init --seed 7 --profile 2.8-zk --broker-config min.insync.replicas=2',

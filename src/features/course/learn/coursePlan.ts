@@ -66,7 +66,7 @@ export const summaryReading: Reading = {
   command: 'kafka-lab learn --summary',
 };
 export const realClusterReading: Reading = {
-  title: ['Read the page for real clusters'],
+  title: ['Read the guide for real clusters'],
   command: 'kafka-lab learn --real-cluster',
 };
 

@@ -130,7 +130,7 @@ test('a lab that was skipped completely ends the path, but gives no ability', as
 test.each([
   ['en', 'real-cluster.md'],
   ['ko', 'real-cluster.ko.md'],
-])('a pipe gets the page for real clusters as Markdown in %s', (language, name) => {
+])('a pipe gets the guide for real clusters as Markdown in %s', (language, name) => {
   const { stdout } = new Sandbox().run(`kafka-lab learn --real-cluster --lang ${language}`);
   expect(stdout).toBe(readFileSync(join(projectFolder, 'docs', 'guide', name), 'utf8'));
 });

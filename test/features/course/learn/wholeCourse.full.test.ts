@@ -63,7 +63,7 @@ test('learn alone leads through the core path, a round and a drill, in other fol
     `You have finished the core path.\nCore path: ${core.length} of ${core.length} labs.`,
   );
   expect(await take(shell, 'See what you can do now')).toContain('Labs with skipped steps: 1, 2,');
-  expect(await take(shell, 'Read the page for real clusters')).toContain('kafka-server-stop');
+  expect(await take(shell, 'Read the guide for real clusters')).toContain('kafka-server-stop');
 
   await take(shell, 'Start your first drill');
   await comeBackElsewhere();
