@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Phrase } from '../../base/text/phrase';
 import { Dialog } from '../page/dialog';
 import { engine } from '../page/engineClient';
@@ -6,35 +6,39 @@ import { useObservable } from '../page/observable';
 import { translate } from '../page/preferences';
 import { Problem } from '../page/problem';
 import { activePlace, editRequests } from '../terminal/page/openTerminals';
-import type { UserFile } from './fileService';
+import { type EditorDraft, keepDraft, storedDraft } from './editorDraft';
 import { addFile } from './transfers';
 
-interface EditorProps {
-  /** Undefined for a new file. */
-  readonly file: Pick<UserFile, 'name' | 'path'> | undefined;
-  readonly savedText: string;
+interface EditorProps extends Pick<EditorDraft, 'file' | 'savedText'>, Partial<Pick<EditorDraft, 'text' | 'name'>> {
   readonly onClose: () => void;
 }
 
-/** The editor for the file that a command such as `nano` has opened. */
+/** The editor for the file that a command such as `nano` has opened, or for the text that a reload has interrupted. */
 export function RequestedEditor() {
   const [request] = useObservable(editRequests);
+  const [draft, setDraft] = useState(storedDraft);
+  if (draft) return <EditorDialog {...draft} onClose={() => setDraft(undefined)} />;
   if (!request) return null;
   const { file, close } = request;
   return <EditorDialog key={file} file={file} savedText={file.text} onClose={close} />;
 }
 
-export function EditorDialog({ file, savedText, onClose }: EditorProps) {
-  const [name, setName] = useState('');
-  const [text, setText] = useState(savedText);
+export function EditorDialog({ file, savedText, onClose, ...draft }: EditorProps) {
+  const [name, setName] = useState(draft.name ?? '');
+  const [text, setText] = useState(draft.text ?? savedText);
   const [problem, setProblem] = useState<Phrase>();
+  const [replacesChange, setReplacesChange] = useState(false);
+  useLayoutEffect(() => (text === savedText ? undefined : keepDraft({ file, savedText, text, name })), [text, name]);
   const save = async (event: Event) => {
     event.preventDefault();
     const saved = file
-      ? await engine().files.writeText(activePlace.value, file.path, text)
-      : await addFile(name.trim(), new TextEncoder().encode(text));
-    if (saved.ok) onClose();
-    else setProblem(saved.error);
+      ? await engine().files.writeText(activePlace.value, file.path, text, replacesChange ? undefined : savedText)
+      : await addFile(name.trim(), new TextEncoder().encode(text), 'refuse');
+    if (!saved.ok) setProblem(saved.error);
+    else if (saved.value === 'changed') {
+      setProblem(['The file has changed since you opened it. Save again to replace that change.']);
+      setReplacesChange(true);
+    } else onClose();
   };
   const closeUnlessChanged = () =>
     text === savedText ? onClose() : setProblem(['The text has changed. Save it, or discard the changes.']);

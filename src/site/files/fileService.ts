@@ -77,16 +77,22 @@ export class FileService {
     return asCommand(place, () => userText(read(path), path));
   }
 
-  /** Replaces the text of a file, and keeps its line ends. */
-  writeText(place: Place, path: string, text: string): Answer<void> {
+  /**
+   * Replaces the text of a file, and keeps its line ends.
+   * @param expected the text that the user has edited. If the file has another one by now, nothing is written
+   */
+  writeText(place: Place, path: string, text: string, expected?: string): Answer<'written' | 'changed'> {
     return asCommand(place, () => {
-      const before = fileSystem().exists(path) ? charactersOf(read(path), path) : '';
+      const bytes = fileSystem().exists(path) ? read(path) : undefined;
+      if (bytes && expected !== undefined && userText(bytes, path) !== expected) return 'changed';
+      const before = bytes ? charactersOf(bytes, path) : '';
       withFileErrors(path, 'written', () => replaceUserFile(path, rewrittenText(before, text), 'user'));
+      return 'written';
     });
   }
 
-  /** Adds a file to the terminal's folder. If another file has this name, the new one gets a number. */
-  add(place: Place, name: string, content: Uint8Array): Answer<UserFile> {
+  /** Adds a file to the terminal's folder. If another file has this name, the new one gets a number by default. */
+  add(place: Place, name: string, content: Uint8Array, ifTaken?: 'refuse'): Answer<UserFile> {
     return asCommand(place, () => {
       if (!/^[^./][^/]*$/.test(name))
         throw new PhraseError(['The name of a file cannot be empty, begin with a dot or contain a slash.']);
@@ -96,6 +102,7 @@ export class FileService {
         const existing = fileSystem().entryIfExists(path);
         if (!existing) write(path, content);
         if (!existing || (existing.isFile() && equalBytes(read(path), content))) return userFile(path);
+        if (ifTaken === 'refuse') throw new PhraseError(['There is a file {0} already. Choose another name.', name]);
       }
     });
   }

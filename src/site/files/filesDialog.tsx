@@ -3,6 +3,7 @@ import type { Result } from '../../base/result';
 import type { Message, Phrase } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
 import { escapeControls } from '../../base/text/visible';
+import { confirmFirst } from '../page/confirmation';
 import { Dialog } from '../page/dialog';
 import { engine } from '../page/engineClient';
 import { language, translate } from '../page/preferences';
@@ -75,21 +76,12 @@ export function FilesButton() {
   );
 }
 
-/** An action that waits for the user's consent. */
-interface Confirmation {
-  readonly title: string;
-  readonly texts: readonly Phrase[];
-  readonly label: Message;
-  readonly run: () => void;
-}
-
 function FilesDialog({ dropped, onClose }: { readonly dropped: readonly File[]; readonly onClose: () => void }) {
   const [changeCount, setChangeCount] = useState(0);
   const listing = useEngineAnswer(({ files }) => files.list(activePlace.value), [changeCount]);
   const [problem, setProblem] = useState<Phrase>();
   const [addedNames, setAddedNames] = useState<readonly string[]>([]);
   const [edited, setEdited] = useState<{ readonly file?: UserFile; readonly text: string }>();
-  const [confirmation, setConfirmation] = useState<Confirmation>();
   const picker = useRef<HTMLInputElement>(null);
 
   /** Shows the failure, or the changed list. */
@@ -127,14 +119,14 @@ function FilesDialog({ dropped, onClose }: { readonly dropped: readonly File[]; 
       leaveForTerminal();
     };
     const texts: Phrase[] = [['The cluster in this file becomes your cluster.'], ...safeguardTexts(safeguard.value)];
-    setConfirmation({ title: file.name, texts, label, run });
+    confirmFirst({ title: file.name, texts, label, run });
   };
   const edit = async (file: UserFile) => {
     const text = await settle(engine().files.readText(activePlace.value, file.path));
     if (text.ok) setEdited({ file, text: text.value });
   };
   const askToDelete = ({ name, path }: UserFile) =>
-    setConfirmation({
+    confirmFirst({
       title: name,
       texts: [['Delete this file? You cannot undo this.']],
       label: ['Delete'],
@@ -200,7 +192,6 @@ function FilesDialog({ dropped, onClose }: { readonly dropped: readonly File[]; 
         <EraseButton />
       </div>
       {edited && <EditorDialog file={edited.file} savedText={edited.text} onClose={closeEditor} />}
-      {confirmation && <ConfirmationDialog confirmation={confirmation} onClose={() => setConfirmation(undefined)} />}
     </Dialog>
   );
 }
@@ -218,28 +209,6 @@ function FileButton({ file, label, isMain, onClick }: FileButtonProps) {
     <button type="button" class={isMain ? 'site-primary' : 'site-quiet'} aria-label={fullLabel} onClick={onClick}>
       {translate(label)}
     </button>
-  );
-}
-
-function ConfirmationDialog({ confirmation, onClose }: { confirmation: Confirmation; onClose: () => void }) {
-  const confirm = () => {
-    onClose();
-    confirmation.run();
-  };
-  return (
-    <Dialog title={confirmation.title} onClose={onClose}>
-      {confirmation.texts.map((text) => (
-        <p key={String(text)}>{translate(text)}</p>
-      ))}
-      <div class="site-actions">
-        <button type="button" class="site-primary" onClick={confirm}>
-          {translate(confirmation.label)}
-        </button>
-        <button type="button" autofocus onClick={onClose}>
-          {translate(['Cancel'])}
-        </button>
-      </div>
-    </Dialog>
   );
 }
 

@@ -88,8 +88,12 @@ export function announceWrittenFiles(): void {
 }
 
 /** Stores a file from the user's computer, or a text that the user has entered. */
-export async function addFile(name: string, content: Uint8Array): Promise<Result<UserFile, Phrase>> {
-  const added = await engine().files.add(activePlace.value, name, content);
+export async function addFile(
+  name: string,
+  content: Uint8Array,
+  ifTaken?: 'refuse',
+): Promise<Result<UserFile, Phrase>> {
+  const added = await engine().files.add(activePlace.value, name, content, ifTaken);
   lastAddedMs = Date.now();
   return added;
 }

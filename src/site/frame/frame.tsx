@@ -8,6 +8,7 @@ import { Guide } from '../lesson/guide';
 import { LinkDialog } from '../link/linkDialog';
 import { LinkBar } from '../link/openedLinks';
 import { ShareButton } from '../link/shareButton';
+import { ConfirmationDialog } from '../page/confirmation';
 import { Notices } from '../page/notices';
 import { useObservable } from '../page/observable';
 import { language, translate } from '../page/preferences';
@@ -111,6 +112,7 @@ export function Frame() {
         </button>
       </main>
       <RequestedEditor />
+      <ConfirmationDialog />
     </div>
   );
 }

@@ -1,6 +1,7 @@
 import type { ComponentChildren, TargetedSubmitEvent } from 'preact';
 import type { Message } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
+import { confirmFirst } from '../page/confirmation';
 import { translate } from '../page/preferences';
 import { unbrokenWords } from '../page/unbrokenWords';
 import { runInTerminal, typeIntoTerminal } from '../terminal/page/openTerminals';
@@ -30,12 +31,16 @@ interface RunButtonProps {
   readonly command: string;
   readonly label: Message;
   readonly look?: 'primary' | 'quiet' | undefined;
+  /** What the command discards. The button then asks first. */
+  readonly loss?: Message | undefined;
 }
 
 /** A button that runs a command in the terminal, where the user sees it. */
-export function RunButton({ command, label, look }: RunButtonProps) {
+export function RunButton({ command, label, look, loss }: RunButtonProps) {
+  const run = () => runInTerminal(command);
+  const ask = loss && (() => confirmFirst({ title: label, texts: [loss], label, run }));
   return (
-    <button type="button" class={look && `site-${look}`} title={command} onClick={() => runInTerminal(command)}>
+    <button type="button" class={look && `site-${look}`} title={command} onClick={ask ?? run}>
       {unbrokenWords(translate(label))}
     </button>
   );

@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
-import type { Phrase } from '../../base/text/phrase';
+import type { Message, Phrase } from '../../base/text/phrase';
+import { confirmFirst } from '../page/confirmation';
 import { useObservable } from '../page/observable';
 import { language, translate } from '../page/preferences';
 import { Problem } from '../page/problem';
@@ -161,6 +162,16 @@ export function DrillList({ onStart }: { readonly onStart: () => void }) {
   );
 }
 
+const subjectTitles: Readonly<Record<string, Message>> = {
+  topics: ['Topics'],
+  configs: ['Settings'],
+  brokers: ['Brokers'],
+  elections: ['Leader elections'],
+  groups: ['Consumer groups'],
+  moves: ['Moving replicas'],
+  records: ['Records'],
+};
+
 /** The subjects of practice, with the learner's progress. */
 export function PracticeList({ onStart }: { readonly onStart: () => void }) {
   const lesson = useObservable(currentLesson);
@@ -189,10 +200,11 @@ export function PracticeList({ onStart }: { readonly onStart: () => void }) {
           <ListEntry
             key={name}
             label={String(index + 1)}
-            title={name}
+            title={translate(subjectTitles[name] ?? name)}
             notes={[['{0} of {1} tried', tried, total], ...(due > 0 ? [['{0} to repeat', due] as const] : [])]}
             isDone={tried === total && due === 0}
             command={`${command} ${name}`}
+            loss={hasRound ? ['A new round replaces the one that you have begun.'] : undefined}
             onStart={onStart}
           />
         ))}
@@ -207,17 +219,20 @@ interface ListEntryProps {
   readonly notes: readonly Phrase[];
   readonly isDone: boolean;
   readonly command: string;
+  /** What the command discards. A click then asks first. */
+  readonly loss?: Message | undefined;
   readonly onStart: () => void;
 }
 
-function ListEntry({ label, title, notes, isDone, command, onStart }: ListEntryProps) {
+function ListEntry({ label, title, notes, isDone, command, loss, onStart }: ListEntryProps) {
   const start = () => {
     runInTerminal(command);
     onStart();
   };
+  const ask = loss && (() => confirmFirst({ title, texts: [loss], label: ['Start a round'], run: start }));
   return (
     <li>
-      <button type="button" class="site-quiet" title={command} onClick={start}>
+      <button type="button" class="site-quiet" title={command} onClick={ask ?? start}>
         <span class="site-badge" data-done={isDone}>
           {label}
         </span>{' '}

@@ -55,7 +55,11 @@ export function DrillView({ drill }: { readonly drill: DrillLesson }) {
             ) : (
               <>
                 <RunButton command={`${end} --give-up`} label={['Give up, and see the cause']} />
-                <RunButton command="kafka-lab drill quit" label={['Leave the drill']} />
+                <RunButton
+                  command="kafka-lab drill quit"
+                  label={['Leave the drill']}
+                  loss={['The drill ends without a score. You cannot continue it.']}
+                />
               </>
             )}
           </div>

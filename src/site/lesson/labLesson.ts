@@ -54,7 +54,10 @@ function shownStep(attempt: LabAttempt, commands: StepCommands): ShownStep {
   const solution = step.solution ?? step.parts.filter(({ kind }) => kind === 'console');
   const asked = commands.all.filter(({ isAsked }) => isAsked);
   const toWrite = asked.filter(({ isHidden, state }) => isHidden && !isDone && state !== 'worked');
-  const states = asked.map((command) => (toWrite.includes(command) ? 'open' : command.state));
+  const isOpen = !isDone || !attempt.passesAllChecks;
+  const states = asked.map((command) =>
+    toWrite.includes(command) || (isOpen && commands.wasRejected(command)) ? 'open' : command.state,
+  );
   const toolHints = toolHintsFor(attempt, toWrite);
   const ticks = [...states.keys()].filter((at) => states[at] === 'worked' || states[at] === 'failed');
   const failedCommands = ticks.filter((at) => states[at] === 'failed');
@@ -74,6 +77,7 @@ function shownStep(attempt: LabAttempt, commands: StepCommands): ShownStep {
     }),
     awaits: unansweredQuestion ? beforeAnswer : afterAnswers,
     isDone,
+    isOpen,
     failedChecks: stepProgress.failedChecks,
     ticks,
     failedCommands,

@@ -99,7 +99,13 @@ function LabActions({
         )}
         {step.number !== steps[0]!.number && <RunButton command="kafka-lab lab back" label={['Previous step']} />}
         <RunButton command="kafka-lab lab reset" label={['Start the step again']} />
-        {!end && <RunButton command="kafka-lab lab skip" label={['Skip the step']} />}
+        {!end && (
+          <RunButton
+            command="kafka-lab lab skip"
+            label={['Skip the step']}
+            loss={step.isDone ? undefined : ['Your changes in this step are taken back, and it gives no points.']}
+          />
+        )}
         <RunButton command="kafka-lab lab quit" label={['Leave the lab']} />
       </div>
       <HandInForm />
@@ -151,7 +157,7 @@ interface StepButtonsProps {
 
 function StepButtons({ step, command, isPlaying }: StepButtonsProps) {
   const { awaits, isDone, failedChecks, hasToolHint } = step;
-  const hasCommand = command !== undefined && !isDone && !isPlaying;
+  const hasCommand = command !== undefined && step.isOpen && !isPlaying;
   const mustWrite = hasCommand && command === '';
   return (
     <>

@@ -77,8 +77,10 @@ export interface ShownStep {
   /** What the learner must do to get on. After the `commands` comes a question about them. */
   readonly awaits: 'commands' | 'answer' | 'check' | 'next';
   readonly isDone: boolean;
+  /** Also a step that was done once, if its checks fail now. */
+  readonly isOpen: boolean;
   readonly failedChecks: number;
-  /** The positions of the commands that the learner has run. */
+  /** The positions of the commands that the learner has run, unless the terminal has called that wrong. */
   readonly ticks: readonly number[];
   /** Those of them that have ended only with an error which the step does not expect. */
   readonly failedCommands: readonly number[];

@@ -1,5 +1,4 @@
-import { useState } from 'preact/hooks';
-import { Dialog } from '../page/dialog';
+import { confirmFirst } from '../page/confirmation';
 import { translate } from '../page/preferences';
 import { runInTerminal } from '../terminal/page/openTerminals';
 
@@ -7,30 +6,17 @@ const command = 'kafka-lab lab solution';
 
 /** Opens the solution of a step. It asks first if that costs points. */
 export function SolutionButton({ costsPoints }: { readonly costsPoints: boolean }) {
-  const [isAsking, setAsking] = useState(false);
-  const close = () => setAsking(false);
-  const open = () => {
-    close();
-    runInTerminal(command);
-  };
+  const open = () => runInTerminal(command);
+  const ask = () =>
+    confirmFirst({
+      title: ['Open the solution?'],
+      texts: [['After that, this step gives no more points. A hint costs nothing.']],
+      label: ['Open the solution'],
+      run: open,
+    });
   return (
-    <>
-      <button type="button" class="site-quiet" title={command} onClick={costsPoints ? () => setAsking(true) : open}>
-        {translate(['Solution'])}
-      </button>
-      {isAsking && (
-        <Dialog title={translate(['Open the solution?'])} onClose={close}>
-          <p>{translate(['After that, this step gives no more points. A hint costs nothing.'])}</p>
-          <div class="site-actions">
-            <button type="button" class="site-primary" onClick={open}>
-              {translate(['Open the solution'])}
-            </button>
-            <button type="button" autofocus onClick={close}>
-              {translate(['Cancel'])}
-            </button>
-          </div>
-        </Dialog>
-      )}
-    </>
+    <button type="button" class="site-quiet" title={command} onClick={costsPoints ? ask : open}>
+      {translate(['Solution'])}
+    </button>
   );
 }

@@ -9,7 +9,7 @@ interface StepPartsProps {
 }
 
 /** The text of a step. The next command is shown in full, and the others have one line each. */
-export function StepParts({ step: { parts, watch, isDone, ticks, failedCommands }, next }: StepPartsProps) {
+export function StepParts({ step: { parts, watch, isDone, isOpen, ticks, failedCommands }, next }: StepPartsProps) {
   const watchSentence = watch && !isDone && <WatchSentence text={watch} />;
   // The verdict on a guess comes with the step's end, so it moves to where the learner then reads.
   const lastCommands = parts.findLastIndex(({ kind }) => kind === 'console');
@@ -33,7 +33,7 @@ export function StepParts({ step: { parts, watch, isDone, ticks, failedCommands 
           <div key={index} class="site-step-commands">
             {part.entries.map((entry, offset) => {
               const position = start + offset;
-              const isNext = position === next && !isDone;
+              const isNext = position === next && isOpen;
               const endState = failedCommands.includes(position) ? 'failed' : 'finished';
               const state = ticks.includes(position) ? endState : 'later';
               return (

@@ -13,7 +13,7 @@ import { commandsIn, lacksAnswer } from '../lesson/lesson';
 import { onEngineStart } from '../page/engineClient';
 import { useObservable } from '../page/observable';
 import { language } from '../page/preferences';
-import { activePlace, runInTerminal } from '../terminal/page/openTerminals';
+import { activePlace, runAtOnce } from '../terminal/page/openTerminals';
 import { isPictureLoading, pictureProgress } from './progress';
 
 /** The cluster that commands use, or an accident. It fills its parent, which must have a height. */
@@ -49,7 +49,7 @@ function LivePicture({ isHidden }: { readonly isHidden: boolean }) {
     if (action.topic !== undefined && !isPlainTopic(action.topic)) return;
     if (action.name === 'accident') void playAccident({ partition, goal: 'lose' });
     else if (action.name === 'tolerance') countedPartition.set(partition);
-    else if (command !== undefined) runInTerminal(command);
+    else if (command !== undefined) void runAtOnce(command);
   };
   return (
     <div ref={pane} hidden={isHidden} style={{ height: '100%' }}>

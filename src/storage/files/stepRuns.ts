@@ -20,6 +20,8 @@ export interface StepRun {
   readonly hasFailed: boolean;
   /** What went wrong, also if the exit code is 0. Two runs with the same kind of trouble have the same text. */
   readonly problem?: string | undefined;
+  /** The prompt has called the line with this command wrong. */
+  readonly isRejected?: true;
 }
 
 /** The `problem` of a consumer that has printed no record. */
@@ -72,6 +74,14 @@ export function addStepRun(home: string, labId: string, run: StepRun): void {
   whileLocked(fileIn(folder), () => {
     const runs = stepRunsIn(folder);
     if (runs) replaceText(fileIn(folder), JSON.stringify(runs.length >= maxRuns ? [] : [...runs, run]));
+  });
+}
+
+/** Marks the runs from this position on as rejected. */
+export function rejectStepRuns(folder: string, first: number): void {
+  whileLocked(fileIn(folder), () => {
+    const runs = stepRunsIn(folder)?.map((run, at) => (at < first ? run : { ...run, isRejected: true }));
+    if (runs && runs.length > first) replaceText(fileIn(folder), JSON.stringify(runs));
   });
 }
 

@@ -7,6 +7,7 @@ export const koreanPromptWords: readonly (readonly [word: string, ...names: stri
   ['next', '다음'],
   ['skip', '건너뛰기', '스킵'],
   ['undo', '되돌리기', '취소', '실행 취소'],
+  ['redo', '다시 실행'],
   ['reset', '초기화', '리셋', '다시', '다시 시작'],
   ['menu', '메뉴'],
   ['quit', '종료', '나가기', '끝내기'],

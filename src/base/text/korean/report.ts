@@ -37,4 +37,6 @@ export const reportSentences = {
   'Results of the class (learners: {0})': '수업 결과 (학습자 {0}명)',
   'Results by learner': '학습자별 결과',
   'All answers, with names': '질문별 답과 이름',
+  'A running drill cannot be handed in. Finish it first: kafka-lab drill finish':
+    '진행 중인 훈련은 제출할 수 없습니다. 먼저 끝내세요: kafka-lab drill finish',
 } as const;

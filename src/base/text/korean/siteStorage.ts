@@ -20,4 +20,17 @@ export const siteStorageSentences = {
     '저장된 작업을 지우지 못했습니다. 브라우저 설정에서 이 사이트의 데이터를 삭제하세요.',
   '{0} is not saved. Files, clusters and labs there are lost at a reload.':
     '{0} 폴더는 저장되지 않습니다. 새로 고치면 그 안의 파일, 클러스터, 실습이 사라집니다.',
+  Topics: '토픽',
+  Settings: '설정',
+  'Leader elections': '리더 선출',
+  'Moving replicas': '레플리카 이동',
+  Records: '레코드',
+  'Your changes in this step are taken back, and it gives no points.':
+    '이 단계에서 바꾼 내용이 취소되고, 이 단계의 점수는 받지 못합니다.',
+  'The drill ends without a score. You cannot continue it.': '훈련이 점수 없이 끝나며, 이어서 할 수 없습니다.',
+  'A new round replaces the one that you have begun.': '새 라운드를 시작하면 진행 중인 라운드는 사라집니다.',
+  'The file has changed since you opened it. Save again to replace that change.':
+    '파일을 연 뒤에 다른 곳에서 내용이 바뀌었습니다. 한 번 더 저장하면 그 변경을 덮어씁니다.',
+  'There is a file {0} already. Choose another name.': '{0} 파일이 이미 있습니다. 다른 이름을 쓰세요.',
+  'Both terminals are busy, so this ran beside them: {0}': '두 터미널이 모두 사용 중이라서 따로 실행했습니다: {0}',
 } as const;

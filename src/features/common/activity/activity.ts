@@ -66,4 +66,4 @@ export interface Activity {
 export type ByActivity<Part> = Partial<Record<Activity['activityKind'], Part>>;
 
 /** Every prompt knows these words. One that does not apply says which do. */
-export const shortWords: readonly string[] = 'goal hint check answer next skip undo reset menu quit'.split(' ');
+export const shortWords: readonly string[] = 'goal hint check answer next skip undo redo reset menu quit'.split(' ');

@@ -18,7 +18,7 @@ const ownActivity: Activity = {
   language: () => undefined,
   clusterName: () => ['your own cluster'],
   isUnfinished: () => false,
-  verbs: () => ({ undo: 'undo' }),
+  verbs: () => ({ undo: 'undo', redo: 'redo' }),
   wayOn: () => ['Go on with the course: {0}', 'kafka-lab learn'],
   help: () => [
     ['kafka-lab learn', ['take the course, or go on with it']],

@@ -66,6 +66,7 @@ export function labActivity(home: string, id: string): Activity {
       ),
       goal: 'lab status',
       undo: 'undo',
+      redo: 'redo',
     }),
     answerCommand: (line) => commandForAnswer('lab answer', line),
     help: () => (folder === undefined ? [...help, statusHelp] : help),

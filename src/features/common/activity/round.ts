@@ -72,6 +72,7 @@ export function roundActivity(home: string): Activity {
       ...Object.fromEntries(roundVerbs.map((verb) => [verb, `practice ${verb}`])),
       goal: 'practice status',
       undo: 'undo',
+      redo: 'redo',
     }),
     help: () => help,
     waitsForEnter() {

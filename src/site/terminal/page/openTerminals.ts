@@ -1,5 +1,8 @@
+import { splitShellWords } from '../../../base/text/typedWords';
+import { escapeControls } from '../../../base/text/visible';
+import { engine } from '../../page/engineClient';
 import { Observable } from '../../page/observable';
-import { translate, withStorage } from '../../page/preferences';
+import { language, translate, withStorage } from '../../page/preferences';
 import type { CommandEnd, EditedFile, TerminalPlace } from '../messages';
 import { TerminalView } from './terminalView';
 
@@ -64,6 +67,20 @@ export function typeIntoTerminal(command: string): void {
 /** Runs a command as if the user had typed it. If the active terminal is taken, the other one runs it. */
 export function runInTerminal(command: string): void {
   freeTerminal().offer(command, { runs: true });
+}
+
+/** Like `runInTerminal`, but the command never waits for a terminal. It must need no input. */
+export async function runAtOnce(command: string): Promise<void> {
+  const view = freeTerminal();
+  if (!isTaken(view)) return view.offer(command, { runs: true });
+  const [name, ...argv] = splitShellWords(command).words;
+  view.say(translate(['Both terminals are busy, so this ran beside them: {0}', command]));
+  const { texts } = await engine().run({ name: name!, argv, ...view.place, language: language.value });
+  for (const line of texts
+    .map(({ text }) => text)
+    .join('')
+    .split('\n'))
+    if (line !== '') view.say(escapeControls(line));
 }
 
 /** Gives the keyboard to the active terminal. */

@@ -47,6 +47,8 @@ export class TerminalView {
   private readonly display = new Display(this.queue, this.xterm.grid);
   private readonly cleanUps: (() => void)[];
   private port: MessagePort | undefined;
+  /** A button has started the command, so the keyboard may be elsewhere. */
+  private runsOffered = false;
   private restartTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
@@ -112,6 +114,7 @@ export class TerminalView {
     forgetTextInput(this.xterm.terminal);
     this.xterm.terminal.scrollToBottom();
     this.dialogue.offer(command, options);
+    this.runsOffered = options.runs;
   }
 
   /** Prints a line of the page itself. */
@@ -207,6 +210,8 @@ export class TerminalView {
 
   private updateState(): void {
     const { kind } = this.dialogue;
+    if (kind === 'command') this.runsOffered = false;
+    else if (this.runsOffered && (kind === 'question' || kind === 'menu')) this.focus();
     if (kind !== undefined) this.state.set(kind === 'command' ? 'prompt' : 'reading');
     else if (this.state.value !== 'starting') this.state.set('running');
   }

@@ -3,26 +3,17 @@ import { whyClusterUntrusted } from '../../../../host/files/ownership';
 import { pathExists } from '../../../../storage/store/clusterFile';
 import { activityIn, currentActivity } from '../../activity/current';
 import { type CliContext, CliRefusal } from '../context';
-import { usesWindowsShell } from '../hints/shownCommands';
 
 /**
- * Returns the path for a new cluster. Commands can use a cluster of a parent folder, but they must not replace it.
- * If the cluster of the parent folder belongs to a lab or to another user, it is ignored.
- * - `path` is the file of the cluster that commands use here.
- * - `ownPath` is the path for a cluster of the working directory itself.
- * - `home` is the folder that contains `path`, such as .kafka-lab.
- * @throws CliRefusal if commands here use a trusted cluster of a parent folder
+ * Returns the path for a new cluster, which is that of the working directory. Commands can use a cluster of a parent
+ * folder, but they must not replace it.
+ * @throws CliRefusal if --force may mean a trusted cluster of a parent folder
  */
-export function newClusterPath({ path, ownPath, home }: CliContext): string {
-  if (path === ownPath || activityIn(home).clusterId !== undefined || whyClusterUntrusted(path, home) !== undefined)
-    return ownPath;
-  if (usesWindowsShell())
-    throw new CliRefusal([
-      '{0}. Replace it from there, or set the variable KAFKA_LAB_HOME to .kafka-lab to create another one here',
-      inParentFolder(path),
-    ]);
+export function newClusterPath({ path, ownPath, home, argv }: CliContext): string {
+  if (path === ownPath || !argv.includes('--force')) return ownPath;
+  if (activityIn(home).clusterId !== undefined || whyClusterUntrusted(path, home) !== undefined) return ownPath;
   throw new CliRefusal([
-    '{0}. Replace it from there, or make another one here: KAFKA_LAB_HOME=.kafka-lab kafka-lab init',
+    '{0}. Replace it from there, or leave out --force to make another one here',
     inParentFolder(path),
   ]);
 }

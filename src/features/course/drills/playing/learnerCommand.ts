@@ -107,6 +107,8 @@ function refusalOf(words: readonly string[]): Message | undefined {
   if (kind === 'wait' && waitOf(words) === undefined)
     return ['Write a duration of at most 30 days, such as: kafka-lab clock advance 2m'];
   if (kind !== 'closed') return undefined;
+  if (words[1] === 'lab' && words[2] === 'hand-in')
+    return ['A running drill cannot be handed in. Finish it first: kafka-lab drill finish'];
   const hasSubcommands = ['fault', 'clock', 'broker', 'controller'].includes(words[1]!);
   const command = isScheduled(words) ? '--after' : words.slice(0, hasSubcommands ? 3 : 2).join(' ');
   return ['{0} is not open during a drill. See what is open: kafka-lab drill', command];

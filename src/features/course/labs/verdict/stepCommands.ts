@@ -128,6 +128,12 @@ export class StepCommands {
     );
   }
 
+  /** Whether the command has worked, but the verdict on its last run was that it did the wrong thing. */
+  wasRejected(command: StepCommand): boolean {
+    const last = this.matches.findLast(({ position, hasWorked }) => hasWorked && this.all[position] === command);
+    return last?.run.isRejected === true;
+  }
+
   /** The command, after the one that writes its file. */
   withItsFile(command: StepCommand): readonly AdvisedCommand[] {
     const { lab, step, progress } = this.attempt;

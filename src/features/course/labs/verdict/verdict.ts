@@ -1,3 +1,4 @@
+import { rejectStepRuns } from '../../../../storage/files/stepRuns';
 import type { CheckResult } from '../../../common/checks/check';
 import type { Stuck } from '../attempt/labAdvisor';
 import type { LabAttempt } from '../attempt/labAttempt';
@@ -46,6 +47,19 @@ export class LineJudge {
 
   /** @param before undefined if no lab was active before the line */
   async judge(attempt: LabAttempt, text: string, exitCode: number, before: StepMoment | undefined): Promise<Verdict> {
+    const verdict = await this.verdictOn(attempt, text, exitCode, before);
+    const isSameStep = before?.lab === attempt.progress.id && before.step === attempt.step.number;
+    if (isSameStep && (verdict.kind === 'wrong' || verdict.kind === 'harmful'))
+      rejectStepRuns(attempt.folder.path, before.runCount);
+    return verdict;
+  }
+
+  private async verdictOn(
+    attempt: LabAttempt,
+    text: string,
+    exitCode: number,
+    before: StepMoment | undefined,
+  ): Promise<Verdict> {
     if (attempt.stepProgress.doneMs !== null) return nothing;
     const after = momentOf(attempt);
     const start = before?.lab === after.lab && before.step === after.step ? before : after;
