@@ -10,6 +10,7 @@ const benchmarks = {
   producer: { file: 'bench/producer.ts', description: 'measures the load tool, also against a fetched Kafka' },
   'big-load': { file: 'bench/bigLoad.mjs', description: 'measures a load of 1 GB, and the commands after it' },
   scale: { file: 'bench/scale.ts', description: 'measures every command with 100,000 partitions' },
+  'long-work': { file: 'bench/longWork.ts', description: 'measures a long history, a long text and a large class' },
   report: { file: 'bench/report.ts', description: 'measures the report that a terminal gets after a change' },
   tolerance: { file: 'bench/tolerance.ts', description: 'measures the search for accidents' },
   site: { file: 'bench/site.ts', description: "measures the page's size and speed; needs Chromium" },

@@ -58,7 +58,7 @@ test("errors about the cluster's file and about size limits are Korean, except i
   const env = { LC_ALL: 'ko_KR.UTF-8', KAFKA_LAB_HOME: home };
   expect(sandbox.shell('kafka-lab status', env).stderr).toContain('클러스터 파일이 아니라 폴더입니다');
   expect(sandbox.shell('kafka-topics --list', env).stderr).toContain('is a folder, not the file of a cluster');
-  expect(inKorean('lab lint /dev/zero').stderr).toBe('/dev/zero의 크기가 한도인 16 MB를 넘습니다\n');
+  expect(inKorean('lab lint /dev/zero').stderr).toBe('/dev/zero의 크기가 한도인 300 kB를 넘습니다\n');
 });
 
 test('JSON does not depend on the language', () => {

@@ -147,7 +147,7 @@ test('an input or a file that never ends causes an error', () => {
       echo 'kafka-console-producer --bootstrap-server localhost:9092 --topic t < huge' | ${shell}`,
       'kafka-lab: Standard input is larger than 200 MB, or never ends\n',
     ]),
-    ['kafka-lab lab lint /dev/zero', '/dev/zero is larger than the limit of 16 MB\n'],
+    ['kafka-lab lab lint /dev/zero', '/dev/zero is larger than the limit of 300 kB\n'],
     ['kafka-lab lab report /dev/zero', 'kafka-lab: /dev/zero is larger than 200 MB, or never ends\n'],
   ])
     expect(sandbox.shell(line), line).toMatchObject({ stderr: message, exitCode: 1 });

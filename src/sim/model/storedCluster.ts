@@ -49,6 +49,8 @@ export interface PastCluster {
     onRecord: (entry: HistoryEntry) => void,
     shouldPause?: () => boolean,
   ): Iterable<PastMoment>;
+  /** Like `moments` for the whole history, but much faster, because every log stays empty. */
+  metadataMoments(source: StoredCluster, onRecord: (entry: HistoryEntry) => void): Iterable<PastMoment>;
   close(): void;
 }
 

@@ -103,7 +103,7 @@ const maxUploadMegabytes = 200;
 /** Stores a file that the user has chosen or dropped. */
 export async function upload(file: File): Promise<Result<UserFile, Phrase>> {
   if (file.size > maxUploadMegabytes * 2 ** 20)
-    return err(['{0} is larger than the limit of {1} MB', file.name, maxUploadMegabytes]);
+    return err(['{0} is larger than the limit of {1}', file.name, `${maxUploadMegabytes} MB`]);
   const content = await file.arrayBuffer().catch(() => undefined);
   if (!content) return err(['{0} cannot be read. If it is a folder, add its files.', file.name]);
   return addFile(file.name, new Uint8Array(content));

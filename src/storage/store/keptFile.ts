@@ -4,6 +4,17 @@ import type { Connection } from '../../host/interfaces/databases';
 import { type ConnectionKeeper, connectionKeepers, type LentConnection, realNameOf } from './connection';
 import { closeConnection, openDatabase, tryToMergeJournal } from './database';
 
+/** A test suite that forgets `close` must not run out of files. Each connection has three. */
+const maxIdleFiles = 8;
+
+/** The files with an idle connection. The first one has been idle longest. */
+const idleFiles = new Set<KeptFile>();
+
+/** Closes the connections that no command uses now. The next command opens its file again. */
+export function closeIdleFiles(): void {
+  for (const file of idleFiles) file.closeIdle();
+}
+
 /**
  * Keeps a temporary cluster's file open from one command to the next, because opening it takes half the time of a short
  * command. Only the connection and its statements remain. Each command gets a new store, with empty caches.
@@ -52,6 +63,7 @@ export class KeptFile implements ConnectionKeeper {
     const db = this.idle?.db ?? openTemporary(path);
     const fileId = this.fileId();
     this.idle = undefined;
+    idleFiles.delete(this);
     this.lent.add(db);
     let isReturned = false;
     const giveBack = () => {
@@ -68,9 +80,12 @@ export class KeptFile implements ConnectionKeeper {
     // SQLite, too, merges the journal only when the last connection closes.
     if (isUsable && (this.lent.size > 0 || tryToMergeJournal(db))) this.idle = { db, fileState: this.fileState() };
     else closeConnection(db);
+    if (this.idle) idleFiles.add(this);
+    if (idleFiles.size > maxIdleFiles) idleFiles.values().next().value!.closeIdle();
   }
 
-  private closeIdle(): void {
+  closeIdle(): void {
+    idleFiles.delete(this);
     if (this.idle) closeConnection(this.idle.db);
     this.idle = undefined;
   }

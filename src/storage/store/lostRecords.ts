@@ -16,6 +16,7 @@ import { isInternalTopic } from '../../sim/model/topicNames';
 import { fateOf } from '../../sim/rules/fate';
 import { epochRanges } from '../../sim/rules/lineage';
 import { DecidingLogs } from './decidingLogs';
+import type { EpochOffset, Gap } from './emptyGaps';
 import { history } from './history';
 import { ledgerBatch, ledgerRows } from './ledgerRows';
 import { type BatchPlace, descendsFrom, LossCauses } from './losses';
@@ -25,11 +26,6 @@ import { type BatchRow, batchFromRow } from './rows';
 import type { StateView } from './stateView';
 import { storedPast, type TopicPast } from './topicPast';
 import { TransactionEnds } from './transactionEnds';
-
-interface EpochOffset {
-  readonly epoch: number;
-  readonly offset: number;
-}
 
 type MissingBatch = BatchPlace & Pick<LedgerBatch, 'lastOffset'>;
 const placeColumns =
@@ -75,7 +71,9 @@ function countLostRecords(view: StateView, partition: Partition, past: TopicPast
      WHERE topic = ? AND partition = ? AND control = 'none'
      AND (leader_epoch, base_offset) >= (?, ?) AND (leader_epoch, base_offset) < (?, ?)`,
   );
-  for (const { from, to } of gaps(logs.undisputed)) {
+  for (const gap of gaps(logs.undisputed)) {
+    if (past.emptyGaps?.has(partition.partition, gap)) continue;
+    const { from, to } = gap;
     const rows = batchesInGap.all(
       partition.topicKey,
       partition.partition,
@@ -84,6 +82,7 @@ function countLostRecords(view: StateView, partition: Partition, past: TopicPast
       to.epoch,
       to.offset,
     );
+    if (rows.length === 0) past.emptyGaps?.add(partition.partition, gap);
     for (const batch of rows as MissingBatch[])
       if (!logs.logOf(batch))
         add(batch, lostCount(view, partition.topicKey, { ...batch, isAcknowledged: true }, past.removals()));
@@ -195,8 +194,7 @@ export function* lossesOfDeletedTopics(view: StateView): Iterable<DeletedTopicLo
   }
 }
 
-/** The ranges of records that a log lacks, in the order of epochs and offsets. `to` is exclusive. */
-function* gaps(log: ReplicaLog): Iterable<{ readonly from: EpochOffset; readonly to: EpochOffset }> {
+function* gaps(log: ReplicaLog): Iterable<Gap> {
   let from: EpochOffset = { epoch: 0, offset: 0 };
   for (const { epoch, startOffset, endOffset } of epochRanges(log)) {
     yield { from, to: { epoch, offset: startOffset } };

@@ -1,5 +1,6 @@
 import type { Connection, Statement } from '../../host/interfaces/databases';
 import type { HistoryEntry, PastMoment } from '../../sim/model/history';
+import type { RecordType } from '../../sim/model/records';
 import type { PastCluster, StoredCluster } from '../../sim/model/storedCluster';
 import { history } from './history';
 import { Replay } from './replay';
@@ -9,6 +10,13 @@ import type { ReplayedPasts } from './topicPast';
 
 /** A batch that is larger than this is copied without its records, to save memory. */
 const maxCopiedBytes = 4096;
+
+const logRecordTypes: ReadonlySet<RecordType> = new Set<RecordType>([
+  'AppendRecord',
+  'AcknowledgeRecord',
+  'RefusedWriteRecord',
+  'ReplicaLogsRecord',
+]);
 
 type Source = StateView & StoredCluster;
 
@@ -58,6 +66,22 @@ export class ReplayedCluster implements PastCluster {
       current = { offset, timeMs, cause };
     }
     if (current) yield this.showMoment(source, current);
+  }
+
+  *metadataMoments(source: Source, onRecord: (entry: HistoryEntry) => void): Iterable<PastMoment> {
+    let current: PastMoment | undefined;
+    for (const entry of history(source)) {
+      if (logRecordTypes.has(entry.record.type)) continue;
+      if (current && current.cause.id !== entry.cause.id) {
+        this.replay.flush();
+        yield current;
+      }
+      this.replay.apply(entry.record);
+      onRecord(entry);
+      current = entry;
+    }
+    this.replay.flush();
+    if (current) yield current;
   }
 
   close(): void {

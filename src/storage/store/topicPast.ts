@@ -2,6 +2,7 @@ import type { Topic } from '../../sim/model/cluster';
 import type { HistoryEntry } from '../../sim/model/history';
 import { AbsentBrokers } from './absentBrokers';
 import type { Statements } from './connection';
+import { EmptyGaps } from './emptyGaps';
 import { deletionRanges } from './eventRanges';
 import { history, typesOfAllTopics } from './history';
 import { LossCauses } from './losses';
@@ -11,6 +12,8 @@ import { RemovalCauses } from './removals';
 export interface TopicPast {
   losses(): LossCauses;
   removals(): RemovalCauses;
+  /** Only a replay has them. */
+  readonly emptyGaps?: EmptyGaps;
 }
 
 /** Reads each part at its first use, because today's logs explain most records. */
@@ -45,11 +48,16 @@ export class ReplayedPasts {
     if (record.type === 'TopicRecord') {
       const losses = new LossCauses(new AbsentBrokers(this.absentBrokers));
       const removals = new RemovalCauses(record.topicId);
-      this.byTopicId.set(record.topicId, { losses: () => losses, removals: () => removals });
+      this.byTopicId.set(record.topicId, {
+        losses: () => losses,
+        removals: () => removals,
+        emptyGaps: new EmptyGaps(),
+      });
     }
     if (typesOfAllTopics.includes(record.type)) for (const past of this.byTopicId.values()) past.losses().apply(entry);
     const past = 'topicId' in record ? this.byTopicId.get(record.topicId) : undefined;
     past?.losses().apply(entry);
     past?.removals().apply(entry);
+    past?.emptyGaps?.apply(record);
   }
 }

@@ -129,7 +129,7 @@ export const lintSentences = {
   // Why a command needs --shell.
   'quotes, lists or other marks are nested more than {0} levels deep':
     '인용, 목록 등이 {0}단계보다 깊게 중첩되어 있습니다',
-  '{0} is larger than the limit of {1} MB': '{0}의 크기가 한도인 {1} MB를 넘습니다',
+  '{0} is larger than the limit of {1}': '{0}의 크기가 한도인 {1}를 넘습니다',
   'the {0} block is only shown as text. Did you mean {1}?':
     '{0} 블록은 텍스트로만 표시됩니다. {1}의 오타인지 확인하세요',
   "only the set-up has the variable {0}. Set it in a step's commands too":

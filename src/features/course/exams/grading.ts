@@ -1,12 +1,13 @@
 import { parse } from 'yaml';
 import { textIn } from '../../../base/text/language';
-import type { Phrase } from '../../../base/text/phrase';
+import { english, type Phrase } from '../../../base/text/phrase';
 import { fileSystem } from '../../../host/host';
 import { join } from '../../../host/paths';
 import { withWorkBudget } from '../../../host/process/replayBudget';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { DrillCatalog } from '../drills/format/catalog';
 import { hostWithProgress } from '../drills/playing/play';
+import type { PackedStage } from '../drills/scoring/replay';
 import { scoreAttempt } from '../drills/scoring/score';
 import type { LearnerAnswer } from '../labs/handIns/classAnswers';
 import { examPrefix, type Grader, type ReplayedDrill, type ReplayedResult } from '../labs/handIns/replayedResult';
@@ -32,6 +33,8 @@ export interface GradingOptions {
 /** Computes the scores of exams and drills for `lab report`. */
 export class ReplayGrader implements Grader {
   readonly kinds = Object.values(replayedKinds);
+  private readonly stages = new Map<string, PackedStage>();
+  private catalog: DrillCatalog | undefined;
   private readonly exams = new Map<string, Exam>();
 
   /** @throws CliRefusal if the exam's file has a problem, or lacks an answer */
@@ -73,7 +76,8 @@ export class ReplayGrader implements Grader {
 
   private async gradeDrill(handIn: DrillHandIn, progress: Phrase): Promise<ReplayedResult> {
     const { name, drill, seed, level, hints } = handIn;
-    const catalog = new DrillCatalog(this.context.packageFolder, this.options.drills);
+    this.catalog ??= new DrillCatalog(this.context.packageFolder, this.options.drills);
+    const { catalog } = this;
     const file = catalog.findById(drill);
     if (!file) throw new CliRefusal(['its drill is {0}. Name the folder of that drill with --drills', drill]);
     const replayed = await this.replay({ catalog, file, seed, level }, handIn, progress);
@@ -146,7 +150,7 @@ export class ReplayGrader implements Grader {
     if (moves.length > maxMoves) throw new CliRefusal(['a drill has more than {0} commands', maxMoves]);
     const host = hostWithProgress(this.context, moves, (replay) => ['{0}. {1}', progress, replay]);
     const { score } = await withWorkBudget(moves.length, () =>
-      scoreAttempt(host, catalog, { file, seed, level, moves, release }),
+      scoreAttempt(host, catalog, { file, seed, level, moves, release }, english, this.stages),
     );
     return { drill: file.name, seed, level, commands: moves.length, score };
   }

@@ -65,6 +65,9 @@ function weightOf(events: readonly EventOverview[]): Frame['weight'] {
 }
 
 const maxMetadataPerFrame = 12;
+/** Each frame repeats all records that it draws. So only this many of the history's last records get such frames. */
+const detailedHistoryLength = 3000;
+const recordsPerPart = 200;
 const maxNamedNodes = 5;
 /** Events about the controllers explain a frame only if it has no others. */
 const isMinor = ({ kind }: EventOverview) => kind === 'controller';
@@ -84,7 +87,6 @@ export class Film {
   /** Why the processes of killed nodes have ended. The replayed cluster has no history from which to read that. */
   private readonly ends = new Map<number, Pick<SceneBroker, 'hasExited' | 'hasLostPower'>>();
   private pageCaches: PastPageCaches | undefined;
-  /** Undefined for the text or SVG of `kafka-lab timeline`. */
   private steps: StepRecorder | undefined;
   private staleLeaders = new PastStaleLeaders();
   private metadataLog = new MetadataLogReader();
@@ -97,14 +99,13 @@ export class Film {
 
   /**
    * @param hasTopic selects the topics that are shown; by default all except Kafka's own
-   * @param logs provides the nodes' log lines. Without it, the film is for the text or SVG of `kafka-lab timeline`:
-   * its frames have no steps, log lines, alerts, znodes or metadata records
+   * @param logs provides the nodes' log lines
    * @param partition selects only the partition with this number
    */
   constructor(
-    private readonly hasTopic?: (name: string) => boolean,
-    private readonly translate: Translator = english,
-    private readonly logs?: LogTail,
+    private readonly hasTopic: ((name: string) => boolean) | undefined,
+    private readonly translate: Translator,
+    private readonly logs: LogTail,
     private readonly partition?: number,
   ) {}
 
@@ -122,9 +123,9 @@ export class Film {
       this.lastSceneJson = '';
       this.events.clear();
       this.ends.clear();
-      this.pageCaches = this.logs && new PastPageCaches(this.past.view);
+      this.pageCaches = new PastPageCaches(this.past.view);
       this.lastEventRow = 0;
-      this.steps = this.logs && new StepRecorder(this.hasTopic ?? ((name) => !isInternalTopic(name)));
+      this.steps = new StepRecorder(this.hasTopic ?? ((name) => !isInternalTopic(name)));
       this.staleLeaders = new PastStaleLeaders();
       this.metadataLog = new MetadataLogReader();
       this.metadata = [];
@@ -143,7 +144,6 @@ export class Film {
       overviewCache: this.overviewCache,
       countCache: this.countCache,
       partition: this.partition,
-      isForTimeline: this.logs === undefined,
       ...(this.hasTopic && { hasTopic: this.hasTopic }),
     };
     const onRecord = (entry: HistoryEntry) => {
@@ -152,9 +152,10 @@ export class Film {
       if (entry.record.type === 'NodeProcessRecord') this.noteProcess(entry.record);
       this.steps?.add(entry.record);
       this.pageCaches?.apply(entry);
-      const newMetadata = scope.isForTimeline ? [] : this.metadataLog.read(entry);
+      const newMetadata = this.metadataLog.read(entry);
       if (newMetadata.length > 0) this.metadata = [...this.metadata, ...newMetadata].slice(-maxMetadataPerFrame);
     };
+    const firstDetailedOffset = view.past.lastOffset() - detailedHistoryLength;
     let isPaused = false;
     const pauses = () => {
       isPaused = shouldPause();
@@ -162,18 +163,19 @@ export class Film {
     };
     // A moment is the state after the last record of one cause.
     for (const { offset, timeMs, cause } of past.moments(view, onRecord, pauses)) {
-      const moment = this.staleLeaders.addTo(sceneOf(past.view, { ...scope, replay }), past.view);
+      const hasOnlyOffsets = offset < firstDetailedOffset;
+      const moment = this.staleLeaders.addTo(sceneOf(past.view, { ...scope, replay, hasOnlyOffsets }), past.view);
       const { partitions: scenePartitions, ...scene } = this.withExits(moment);
       const beats = this.steps?.finish(moment, past.view) ?? [];
       const events = (this.events.get(cause.id) ?? [])
         .map((group) => eventOverview(group, this.translate))
-        .map((event) => (this.logs ? withTimerPlan(view, event, this.translate) : event));
+        .map((event) => withTimerPlan(view, event, this.translate));
       this.events.delete(cause.id);
       const indices = scenePartitions.map((partition) => this.indexOf(partition, partitions));
       // The time is set to 0, because a change of only the time needs no frame.
       const sceneJson = JSON.stringify([{ ...scene, nowMs: 0 }, indices]);
       const shownLines = this.logLines;
-      this.logLines = this.logs?.linesAt(view, offset) ?? [];
+      this.logLines = this.logs.linesAt(view, offset);
       const logLines = this.logLines.filter((line) => !shownLines.includes(line));
       if (sceneJson !== this.lastSceneJson || beats.length > 0 || events.length > 0 || logLines.length > 0)
         frames.push({
@@ -195,6 +197,16 @@ export class Film {
       if (pauses()) break;
     }
     return { isFirst, partitions, frames, isLast: !isPaused };
+  }
+
+  /** The rest of the history, in parts of a limited size. */
+  *allParts(view: StoredCluster): Iterable<FilmPart> {
+    for (let isLast = false; !isLast; ) {
+      let recordCount = 0;
+      const part = this.framesSinceLastCall(view, () => ++recordCount > recordsPerPart);
+      isLast = part.isLast;
+      yield part;
+    }
   }
 
   close(): void {

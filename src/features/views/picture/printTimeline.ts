@@ -1,4 +1,5 @@
 import type { Translator } from '../../../base/text/phrase';
+import { currentHost } from '../../../host/host';
 import { absolutePath } from '../../../host/process/commandState';
 import { LogTail } from '../../../sim/nodeLogs/logTail';
 import { writeOutput } from '../../common/command/arguments/outputFile';
@@ -6,6 +7,7 @@ import { optionalSelection, type SelectionOptions } from '../../common/command/a
 import type { CliContext } from '../../common/command/context';
 import { userLanguage } from '../../common/command/language';
 import { terminalCanvas } from '../../common/command/printing/canvas';
+import { timelineOf } from './timeline';
 import { timelineScreen } from './timelineScreen';
 
 export interface TimelineOptions extends SelectionOptions {
@@ -17,29 +19,27 @@ export interface TimelineOptions extends SelectionOptions {
 /** `kafka-lab timeline` */
 export async function printTimeline(context: CliContext, options: TimelineOptions): Promise<void> {
   const { all = false, svg, html } = options;
-  const [{ Film }, { timelineOf }] = await Promise.all([import('./film'), import('./timeline')]);
   const canvas = await terminalCanvas(context);
-  const wholeFilm = context.open().read((view) => {
-    const selection = optionalSelection(view, options);
-    // A film has the cluster's state after each command or timer. Only the web page shows the nodes' log lines.
-    const logs = html === undefined ? undefined : new LogTail(context.packageFolder);
-    const film = new Film(selection?.matches, canvas.translate, logs, selection?.partition?.partition);
-    const frames = film.framesSinceLastCall(view);
-    film.close();
-    return frames;
-  });
-  const timeline = timelineOf(wholeFilm);
+  const { translate } = canvas;
+  const session = context.open();
+  const selection = session.read((view) => optionalSelection(view, options));
+  const partition = selection?.partition?.partition;
+  const timeline = () =>
+    session.read((view) => timelineOf(view, { partition, ...(selection && { hasTopic: selection.matches }) }));
   if (svg !== undefined) {
     const { timelineSvg, svgMarker } = await import('./svg');
-    write(canvas.translate, context, svg, timelineSvg(timeline, canvas.translate), svgMarker);
+    write(translate, context, svg, timelineSvg(timeline(), translate), svgMarker);
   }
   if (html !== undefined) {
-    const { filmPage } = await import('./pageText');
-    const page = filmPage(context.packageFolder, [wholeFilm], userLanguage(context));
-    write(canvas.translate, context, html, page, /* marker */ /<title>.*?<\/title>/.exec(page)![0]);
+    const [{ Film }, { filmPage, pageTitle }] = await Promise.all([import('./film'), import('./pageText')]);
+    currentHost().processes.limitHeapGrowth(50);
+    const film = new Film(selection?.matches, translate, new LogTail(context.packageFolder), partition);
+    const page = session.read((view) => filmPage(context.packageFolder, film.allParts(view), userLanguage(context)));
+    film.close();
+    write(translate, context, html, page, pageTitle);
   }
   if (svg !== undefined || html !== undefined) return;
-  for (const line of timelineScreen(context, timeline, canvas, all)) context.out(line);
+  for (const line of timelineScreen(context, timeline(), canvas, all)) context.out(line);
 }
 
 /**
@@ -48,7 +48,13 @@ export async function printTimeline(context: CliContext, options: TimelineOption
  * or is empty
  * @throws CliRefusal if the file may not be replaced, and ClusterFileError
  */
-function write(translate: Translator, context: CliContext, path: string, text: string, marker: string): void {
+function write(
+  translate: Translator,
+  context: CliContext,
+  path: string,
+  text: string | Uint8Array,
+  marker: string,
+): void {
   writeOutput(context, path, text, marker);
   context.out(translate(['Wrote {0}', absolutePath(path)]));
 }

@@ -105,8 +105,8 @@ const utf8 = new TextDecoder();
 interface SceneScope extends Pick<PartitionScope, 'hasTopic' | 'partition' | 'overviewCache'> {
   readonly countCache?: TopicCache<PartitionCounts>;
   readonly translate?: Translator;
-  /** Leaves out alerts, znodes and lags, which the text and SVG of `kafka-lab timeline` do not show. */
-  readonly isForTimeline?: boolean;
+  /** Leaves out the single records, as for a topic that has too many. */
+  readonly hasOnlyOffsets?: boolean;
   /** Set if the view is a replayed past. Such a view knows no containers. */
   readonly replay?: { readonly containers: readonly Container[]; readonly unsaved?: UnsavedFinder | undefined };
 }
@@ -123,14 +123,14 @@ export function sceneOf(view: StoredCluster, scope: SceneScope = {}): Scene {
   const records = new Map<string, SceneRecord[]>();
   const markers = new Map<string, readonly SceneMarker[]>();
   for (const [topic, sum] of offsetSums)
-    if (sum > 0 && sum <= maxRecords) addRecords(view, topic, scope, records, markers);
-  const unsaved = scope.replay || scope.isForTimeline ? scope.replay?.unsaved : unsavedNow(view);
+    if (sum > 0 && sum <= maxRecords && !scope.hasOnlyOffsets) addRecords(view, topic, scope, records, markers);
+  const unsaved = scope.replay ? scope.replay.unsaved : unsavedNow(view);
   const partitions = overview.partitions.map((partition) => ({
     ...partition,
     records: records.get(`${partition.topic}-${partition.partition}`) ?? [],
     markers: markers.get(`${partition.topic}-${partition.partition}`) ?? [],
-    lags: scope.isForTimeline ? [] : followerLags(view, partition, scope.replay !== undefined),
-    knownEnds: scope.isForTimeline ? undefined : knownEnds(view, partition),
+    lags: followerLags(view, partition, scope.replay !== undefined),
+    knownEnds: knownEnds(view, partition),
     firstUnsaved: unsaved?.(partition),
     requiredIsr: minIsrForWrites(partition.minIsr, partition.replicas.length, view.profile.strictMinIsr),
   }));
@@ -139,9 +139,9 @@ export function sceneOf(view: StoredCluster, scope: SceneScope = {}): Scene {
     ...overview,
     brokers: sceneBrokers(overview, scope.replay?.containers ?? containersOf(view)),
     partitions,
-    alerts: scope.isForTimeline ? [] : alertsOf(view, scope.countCache),
+    alerts: alertsOf(view, scope.countCache),
     ...(overview.zooKeeperFailure && { zooKeeperProblem: zooKeeperProblem(overview.zooKeeperFailure) }),
-    znodes: !scope.isForTimeline && view.controller.znodes.isUp(view) ? znodesOf(view, scope.hasTopic) : [],
+    znodes: view.controller.znodes.isUp(view) ? znodesOf(view, scope.hasTopic) : [],
   };
 }
 
@@ -189,7 +189,7 @@ function lossPhrase({ what }: LossEvent): Phrase {
 function addRecords(
   view: StoredCluster,
   name: string,
-  { isForTimeline, translate = english }: SceneScope,
+  { translate = english }: SceneScope,
   result: Map<string, SceneRecord[]>,
   markers: Map<string, readonly SceneMarker[]>,
 ): void {
@@ -199,8 +199,7 @@ function addRecords(
   const transactional = new Map<string, Partition>();
   try {
     for (const written of view.ledger.fates(topic)) {
-      const { partition, batch, record, heldBy, fate } = written;
-      const loss = isForTimeline ? undefined : written.lostBy;
+      const { partition, batch, record, heldBy, fate, lostBy: loss } = written;
       const key = `${name}-${partition.partition}`;
       if (batch.isTransactional) transactional.set(key, partition);
       const isPlacedByKey =

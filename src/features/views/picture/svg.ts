@@ -1,6 +1,7 @@
 import type { Translator } from '../../../base/text/phrase';
 import { timeText } from '../../../base/text/timeText';
 import { escapeControls } from '../../../base/text/visible';
+import { causePhrase } from '../../../sim/story/causeText';
 import type { Period, Timeline } from './timeline';
 
 /** Sizes in units of the picture's view box. */
@@ -64,10 +65,11 @@ export function timelineSvg({ moments, partitions }: Timeline, translate: Transl
     return verticalLine + text(x(at) + 3, headerHeight - 18, String(at + 1), 'small');
   });
   y += lineHeight;
-  for (const [at, { timeMs, why }] of moments.entries()) {
+  for (const [at, { timeMs, cause }] of moments.entries()) {
+    const why = translate(causePhrase(cause));
     const characters = [...why];
-    const cause = characters.length > maxCauseLength ? `${characters.slice(0, maxCauseLength).join('')}...` : why;
-    parts.push(text(margin, y, `${at + 1}`, 'name'), text(margin + 45, y, `${timeText(timeMs)}  ${cause}`));
+    const shown = characters.length > maxCauseLength ? `${characters.slice(0, maxCauseLength).join('')}...` : why;
+    parts.push(text(margin, y, `${at + 1}`, 'name'), text(margin + 45, y, `${timeText(timeMs)}  ${shown}`));
     y += lineHeight;
   }
   const legend = translate([
@@ -87,7 +89,7 @@ export function timelineSvg({ moments, partitions }: Timeline, translate: Transl
 function splitAtSilence(period: Period, moments: Timeline['moments']): readonly Period[] {
   const parts: Period[] = [];
   for (let at = period.from; at < period.to; at++) {
-    const leader = moments[at]!.scene.brokers.find(({ id }) => id === period.leader);
+    const leader = moments[at]!.brokers.find(({ id }) => id === period.leader);
     const offline = period.offline || leader?.process !== 'running';
     const from = parts.at(-1)?.offline === offline ? parts.pop()!.from : at;
     parts.push({ ...period, offline, from, to: at + 1 });

@@ -1,5 +1,6 @@
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { alignedRows } from '../../../base/text/table';
+import { causePhrase } from '../../../sim/story/causeText';
 import type { CliContext } from '../../common/command/context';
 import type { Canvas } from '../../common/command/printing/canvas';
 import { commandWith, drawnToFit, fitsScreen, freeRows } from '../../common/command/printing/scrolling';
@@ -27,7 +28,7 @@ export function timelineScreen(
   const { paint, translate } = canvas;
   const byPartition = [...timeline.partitions].map(([name, periods]) => changesOf(timeline, name, periods));
   if (byPartition.length === 0) return [translate(['No topics yet.'])];
-  const partitionCount = Math.max(byPartition.length, timeline.moments.at(-1)!.scene.partitionCount);
+  const partitionCount = Math.max(byPartition.length, timeline.moments.at(-1)!.partitionCount);
   const ranked = byPartition.filter(({ length }) => length > 0).sort((one, other) => weightOf(other) - weightOf(one));
   const changesOfFirst = (count: number) => {
     const chosen = new Set(ranked.slice(0, count));
@@ -60,7 +61,7 @@ function changesOf({ moments }: Timeline, name: string, periods: readonly Period
   for (const [at, after] of periods.entries()) {
     const before = periods[at - 1]?.to === after.from ? periods[at - 1] : undefined;
     // A moment has only the worst partitions of a big cluster. So one may appear without having changed.
-    const mayHaveBeenHidden = (moments[after.from - 1]?.scene.partitionCount ?? 0) > maxScenePartitions;
+    const mayHaveBeenHidden = (moments[after.from - 1]?.partitionCount ?? 0) > maxScenePartitions;
     if (before || !mayHaveBeenHidden) changes.push({ name, before, after });
   }
   return changes;
@@ -84,8 +85,9 @@ function changeLines({ moments }: Timeline, changes: readonly Change[], canvas: 
     }),
   );
   return changes.flatMap((change, at) => {
-    const { timeMs, why, events } = moments[change.after.from]!;
-    return [...headings.above({ timeMs, why, cause: events[0]?.cause }), `  ${rows[at]}`];
+    const { timeMs, cause } = moments[change.after.from]!;
+    const why = canvas.translate(causePhrase(cause));
+    return [...headings.above({ timeMs, why, cause }), `  ${rows[at]}`];
   });
 }
 

@@ -35,10 +35,15 @@ export async function createCluster(options: ClusterOptions = {}): Promise<Clust
     const create = await loadProgram();
     return create(options, (message) => nodeProcess.emitWarning(message, 'KafkaLabWarning'));
   });
+  const { closeIdleFiles, removeOpenClusters } = cluster.upkeep;
+  // Each of Jest's sandboxes has this file again, but all share the program.
+  if (!nodeProcess.listeners('exit').includes(removeOpenClusters)) nodeProcess.on('exit', removeOpenClusters);
+  runSoon(closeIdleFiles);
+  const use = <T>(action: () => Promise<T>): Promise<T> => withOwnErrors(action).finally(() => runSoon(closeIdleFiles));
   const close = () => withOwnErrors(() => cluster.close());
   return {
-    run: async (command, runOptions) => ({ ...(await withOwnErrors(() => cluster.run(command, runOptions))) }),
-    shell: async (script, shellOptions) => ({ ...(await withOwnErrors(() => cluster.shell(script, shellOptions))) }),
+    run: async (command, runOptions) => ({ ...(await use(() => cluster.run(command, runOptions))) }),
+    shell: async (script, shellOptions) => ({ ...(await use(() => cluster.shell(script, shellOptions))) }),
     serve: async (serveOptions) => [...(await withOwnErrors(() => cluster.serve(serveOptions)))],
     get env() {
       try {
@@ -50,6 +55,19 @@ export async function createCluster(options: ClusterOptions = {}): Promise<Clust
     close,
     [asyncDispose]: close,
   };
+}
+
+const maxIdleMs = 1000;
+let isCloseAwaited = false;
+
+/** This signal's timer does not keep the process alive, and the fake timers of a test neither see nor delay it. */
+function runSoon(closeIdleFiles: () => void): void {
+  if (isCloseAwaited) return;
+  isCloseAwaited = true;
+  (runInThisContext('AbortSignal') as typeof AbortSignal).timeout(maxIdleMs).addEventListener('abort', () => {
+    isCloseAwaited = false;
+    closeIdleFiles();
+  });
 }
 
 async function loadProgram(): Promise<Api['createTestCluster']> {

@@ -1,5 +1,6 @@
 import { translatorFor } from '../../../base/text/language';
 import { PhraseError, phraseOf, verbatim } from '../../../base/text/phrase';
+import { unlessFailed } from '../../../base/unlessFailed';
 import type { SimulatedComputer } from '../../../host/box/computer';
 import { makeScratchFolder } from '../../../host/files/scratchFolder';
 import { currentHost, fileSystem } from '../../../host/host';
@@ -12,7 +13,7 @@ import { interruptedExitCode } from '../../../host/process/exitCodes';
 import { Output } from '../../../host/terminal/output';
 import type { Streams } from '../../../host/terminal/streams';
 import { clusterFileIn, homeFolderName } from '../../../storage/locations/clusterPaths';
-import { KeptFile } from '../../../storage/store/keptFile';
+import { closeIdleFiles, KeptFile } from '../../../storage/store/keptFile';
 import { scriptClockIfReadable } from '../../common/command/scripts/shellClock';
 import { ProgramEnvironment } from '../../common/commandsOnPath/programEnvironment';
 import { clusterKind } from '../../operations/docker/clusterKind';
@@ -54,11 +55,25 @@ interface Support {
 interface ClusterMethods extends Pick<Cluster, 'run' | 'shell' | 'serve' | 'close'> {
   /** @param callers the test's `process.env`. In Jest, it is a copy of that of the process */
   variablesFor(callers: Environment): Cluster['env'];
+  readonly upkeep: Upkeep;
+}
+
+/** What the entry does for all clusters of the process. */
+interface Upkeep {
+  readonly closeIdleFiles: () => void;
+  readonly removeOpenClusters: () => void;
 }
 
 /** What main.ts gives to the package's entry. */
 export interface Api {
   readonly createTestCluster: (options: ClusterOptions, warn: Warn) => Promise<ClusterMethods>;
+}
+
+const openClusters = new Set<TestCluster>();
+
+/** For the exit of a process that has not closed its clusters. */
+function removeOpenClusters(): void {
+  for (const cluster of openClusters) unlessFailed(() => cluster.remove());
 }
 
 /** Creates a cluster in a temporary folder, with `kafka-lab init`. */
@@ -86,6 +101,7 @@ export function createTestCluster(support: Support, options: ClusterOptions, war
 const replacesFile = /^(?:init|import|reset|destroy|lab|snapshot restore|migrate (?:next|rollback))\b/;
 
 class TestCluster implements ClusterMethods {
+  readonly upkeep = { closeIdleFiles, removeOpenClusters };
   private readonly folder = makeScratchFolder('test');
   /** They keep scores, and what commands write in containers, in the temporary folder. */
   private readonly ownVariables = {
@@ -110,6 +126,7 @@ class TestCluster implements ClusterMethods {
     private readonly warn: Warn,
   ) {
     this.keptFile.keep();
+    openClusters.add(this);
   }
 
   async run(command: Parameters<Cluster['run']>[0], options: RunOptions = {}): Promise<RunResult> {
@@ -175,12 +192,15 @@ class TestCluster implements ClusterMethods {
   }
 
   close(): Promise<void> {
-    this.closing ??= this.enqueue(async () => {
-      this.ports?.close();
-      this.keptFile.close();
-      fileSystem().removeTree(this.folder);
-    });
+    this.closing ??= this.enqueue(async () => this.remove());
     return this.closing;
+  }
+
+  remove(): void {
+    openClusters.delete(this);
+    this.ports?.close();
+    this.keptFile.close();
+    fileSystem().removeTree(this.folder);
   }
 
   /** Calls do not overlap, so that `Promise.all` gives the same output in every run. */

@@ -72,7 +72,10 @@ export function runInTerminal(command: string): void {
 /** Like `runInTerminal`, but the command never waits for a terminal. It must need no input. */
 export async function runAtOnce(command: string): Promise<void> {
   const view = freeTerminal();
-  if (!isTaken(view)) return view.offer(command, { runs: true });
+  // A command that has just begun may keep its terminal too.
+  const mayBeTaken =
+    view.state.value === 'running' && openTerminals.value.some((each) => each !== view && isTaken(each));
+  if (!isTaken(view) && !mayBeTaken) return view.offer(command, { runs: true });
   const [name, ...argv] = splitShellWords(command).words;
   view.say(translate(['Both terminals are busy, so this ran beside them: {0}', command]));
   const { texts } = await engine().run({ name: name!, argv, ...view.place, language: language.value });

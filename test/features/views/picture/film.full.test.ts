@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { english } from '../../../../src/base/text/phrase';
 import { Film } from '../../../../src/features/views/picture/film';
 import { type Scene, type ScenePartition, sceneOf } from '../../../../src/features/views/picture/scene';
 import { LogTail } from '../../../../src/sim/nodeLogs/logTail';
@@ -32,7 +33,7 @@ test('the last frame of the film shows the current state, no matter how often th
   fc.assert(
     fc.property(clusters, actions, fc.nat(5), (cluster, steps, stepsWithoutUpdate) => {
       withCluster(cluster, (session) => {
-        const film = new Film(undefined, undefined, new LogTail(projectFolder));
+        const film = new Film(undefined, english, new LogTail(projectFolder));
         // The film sends each state of a partition only once. Frames refer to the states by index.
         const partitionStates: ScenePartition[] = [];
         let last: Scene | undefined;

@@ -23,7 +23,7 @@ export function writeUserFile(context: CliContext, path: string, content: FileCo
  * @param markers each file that the command writes has one of these near its beginning. Other files have none
  * @throws CliRefusal if another file has this path, and ClusterFileError
  */
-export function writeOutput(context: CliContext, path: string, text: string, ...markers: readonly string[]): void {
+export function writeOutput(context: CliContext, path: string, text: FileContent, ...markers: readonly string[]): void {
   if (withWriteErrors(path, () => isForeignFile(pathToOpen(path), markers)))
     throw new CliRefusal(['{0} exists, and was not written by this command. Move it away, or name another file', path]);
   writeUserFile(context, path, text, 'kafka-lab');

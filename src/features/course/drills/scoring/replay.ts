@@ -14,7 +14,7 @@ import { fill, type Incident, type Scenario } from '../incident/scenario';
 import { type PreparedPlay, setUp } from '../incident/setUp';
 import { withCarefulWork } from '../lint/carefulWork';
 import { isPreferredElection, kindOf, type Move, movesOf } from '../playing/moves';
-import { type DrillHost, Play } from '../playing/play';
+import { type DrillHost, Play, type PlayState } from '../playing/play';
 import type { Diagnosis } from '../playing/requests';
 import { effectOf, type Moment, momentBefore, momentOf } from './controls';
 import { withFreeMoves } from './freeChanges';
@@ -42,18 +42,32 @@ export interface Outcome {
 /** After the last move, the cluster gets this time to recover: replicas catch up, and sessions expire. */
 const recoveryMs = 60_000;
 
+/** A stage without its folder, on which further hand-ins can be played without a set-up. */
+export interface PackedStage {
+  readonly facts: StageFacts;
+  readonly scenario: Scenario;
+  readonly cluster: Uint8Array;
+  readonly state: PlayState;
+  readonly faultOffset: number;
+}
+
+/** What is the same for all moves. */
+interface StageFacts {
+  best?: Promise<Outcome>;
+  healthy?: Moment;
+  atAlert?: Moment;
+}
+
 /** A scenario at the time of its alert. Each list of moves is played on a copy of it. */
 export class Stage {
   private copyCount = 0;
-  private best: Promise<Outcome> | undefined;
-  private healthy: Moment | undefined;
-  private atAlert: Moment | undefined;
 
   private constructor(
     private readonly host: DrillHost,
     readonly scenario: Scenario,
     private readonly start: PreparedPlay,
     private readonly box: Box,
+    private readonly facts: StageFacts = {},
   ) {}
 
   /** Runs the set-up of a release in a temporary folder, which exists while `action` runs. @throws CliRefusal */
@@ -67,6 +81,22 @@ export class Stage {
       const box = new Box(folder);
       return action(new Stage(host, scenario, await box.run(() => setUp(host, folder, scenario, release)), box));
     });
+  }
+
+  static usePacked<T>(host: DrillHost, packed: PackedStage, action: (stage: Stage) => Promise<T>): Promise<T> {
+    const { scenario, cluster, state, faultOffset, facts } = packed;
+    return inScratchFolder('drill', (folder) => {
+      fileSystem().write(clusterFileIn(folder), cluster, { mode: 0o600 });
+      return action(
+        new Stage(host, scenario, { play: new Play(host, folder, state), faultOffset }, new Box(folder), facts),
+      );
+    });
+  }
+
+  pack(): PackedStage {
+    const { scenario, facts } = this;
+    const { play, faultOffset } = this.start;
+    return { scenario, cluster: fileSystem().read(clusterFileIn(play.folder)), state: play.state, faultOffset, facts };
   }
 
   get solution(): readonly string[] {
@@ -88,8 +118,8 @@ export class Stage {
   }
 
   playSolution(): Promise<Outcome> {
-    this.best ??= this.run(movesOf(this.solution), english);
-    return this.best;
+    this.facts.best ??= this.run(movesOf(this.solution), english);
+    return this.facts.best;
   }
 
   /** Plays moves, and compares their end with the healthy cluster and with the solution. */
@@ -97,8 +127,8 @@ export class Stage {
     const best = await this.playSolution();
     const outcome = await this.run(moves, translate);
     const { play, faultOffset } = this.start;
-    this.healthy ??= play.read((view) => momentBefore(view, faultOffset));
-    const [healthy, atAlert] = [this.healthy, this.atAlert!];
+    this.facts.healthy ??= play.read((view) => momentBefore(view, faultOffset));
+    const [healthy, atAlert] = [this.facts.healthy, this.facts.atAlert!];
     const weaknesses = weaknessesOf(outcome.ending, {
       healthy: healthy.condition,
       atAlert: atAlert.condition,
@@ -130,10 +160,10 @@ export class Stage {
     const alertOffset = play.read((view) => view.past.nextOffset());
     const release = play.read(releaseOf);
     const readMoment = () => play.read((view) => momentOf(view, state.applications));
-    this.atAlert ??= readMoment();
-    const { topicIds } = this.atAlert.condition;
+    this.facts.atAlert ??= readMoment();
+    const { topicIds } = this.facts.atAlert.condition;
     const groups = play.read(groupOverviews).map(({ group }) => group);
-    let moment = this.atAlert;
+    let moment = this.facts.atAlert;
     const steps: PlayedMove[] = [];
     for (const move of moves) {
       if (['closed', 'free'].includes(kindOf(move.words))) continue;

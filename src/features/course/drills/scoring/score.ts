@@ -11,7 +11,7 @@ import type { Move } from '../playing/moves';
 import type { DrillHost } from '../playing/play';
 import type { Diagnosis } from '../playing/requests';
 import { countedChanges, isHarmful, type PlayedMove } from './playedMove';
-import { type Outcome, Stage } from './replay';
+import { type Outcome, type PackedStage, Stage } from './replay';
 
 // Grades are final: test/released/grades.jsonl has hand-ins whose points must stay the same.
 
@@ -58,12 +58,15 @@ export interface Result {
 /** A learner may search for this time without losing points. After `timeToZeroMs` more, none are left. */
 export const searchTimeMs = 10 * 60_000;
 const timeToZeroMs = 30 * 60_000;
+/** A class shares a few scenarios. */
+const maxPackedStages = 50;
 const needlessPenalty = 3;
 const harmfulPenalty = 6;
 
 /**
  * Computes a score by replaying the moves on a new cluster. It starts no shell, and skips closed commands.
  * @param translate for the texts of events
+ * @param stages of earlier calls, by their scenarios. The set-up and the solution take most of the time
  * @throws CliRefusal if the drill cannot be set up
  */
 export async function scoreAttempt(
@@ -71,10 +74,18 @@ export async function scoreAttempt(
   catalog: DrillCatalog,
   { file, seed, level, moves, release }: Attempt,
   translate: Translator = english,
+  stages?: Map<string, PackedStage>,
 ): Promise<Result> {
   const resultIn = (replayedRelease: string): Promise<Result> => {
-    const scenario = scenarioOf(catalog, file, seed, level);
-    return Stage.use(host, scenario, (stage) => resultOn(stage, moves, translate), replayedRelease);
+    const key = JSON.stringify([file.path, seed, level, replayedRelease]);
+    const packed = stages?.get(key);
+    if (packed) return Stage.usePacked(host, packed, (stage) => resultOn(stage, moves, translate));
+    const playFirst = async (stage: Stage): Promise<Result> => {
+      const result = await resultOn(stage, moves, translate);
+      if (stages && stages.size < maxPackedStages) stages.set(key, stage.pack());
+      return result;
+    };
+    return Stage.use(host, scenarioOf(catalog, file, seed, level), playFirst, replayedRelease);
   };
   const result = await resultIn(release ?? unnamedReleases[0]);
   const mayDiffer = ({ words, wasRefused, hadNewEffect }: Move) =>

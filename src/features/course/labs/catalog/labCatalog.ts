@@ -44,7 +44,7 @@ export function originalsIn(folder: string): readonly string[] {
 export function textIfUsable(path: string): string | undefined {
   return unlessFailed(() => {
     const stats = fileSystem().status(pathToOpen(path));
-    if (!stats.isFile() || stats.size > maxFileBytes) return undefined;
+    if (!stats.isFile() || stats.size > maxFileBytes('lesson')) return undefined;
     return lenientLabText(fileSystem().read(pathToOpen(path)));
   });
 }

@@ -13,7 +13,7 @@ export class UnreadableLab extends CliRefusal {}
 /** @throws UnreadableLab */
 export function readLabText(path: string): string {
   const bytes = readLabBytes(path);
-  if (bytes.length > maxFileBytes) throw new UnreadableLab(tooLargeMessage(path));
+  if (bytes.length > maxFileBytes('lesson')) throw new UnreadableLab(tooLargeMessage(path, 'lesson'));
   try {
     return withPlainSpaces(userText(bytes, path));
   } catch (error) {
@@ -39,7 +39,7 @@ function readLabBytes(path: string): Uint8Array {
   try {
     return readBytes(path);
   } catch (error) {
-    if (error instanceof LimitReached) throw new UnreadableLab(tooLargeMessage(path));
+    if (error instanceof LimitReached) throw new UnreadableLab(tooLargeMessage(path, 'lesson'));
     const { code, message } = error as SystemError;
     throw new UnreadableLab(
       code === 'ENOENT'

@@ -1,8 +1,15 @@
 import type { Message } from '../../../../base/text/phrase';
 
-const maxFileMegabytes = 16;
-/** The largest lab file or hand-in. */
-export const maxFileBytes = maxFileMegabytes * 2 ** 20;
+/** The largest file of each kind. A parser of YAML may need 500 times the size of its text. */
+const sizeLimits = {
+  lesson: { bytes: 300 * 2 ** 10, text: '300 kB' },
+  handIn: { bytes: 16 * 2 ** 20, text: '16 MB' },
+} as const;
+
+/** A lesson is a lab, a drill, an exercise or an exam. */
+type FileKind = keyof typeof sizeLimits;
+
+export const maxFileBytes = (kind: FileKind): number => sizeLimits[kind].bytes;
 
 /** The deepest nesting in the Markdown or the front matter of a lab. */
 export const maxNesting = 100;
@@ -13,7 +20,6 @@ export const nestingMessage: Message = [
   maxNesting,
 ];
 
-/** The message for a lab file or hand-in that is too large. */
-export function tooLargeMessage(path: string): Message {
-  return ['{0} is larger than the limit of {1} MB', path, maxFileMegabytes];
+export function tooLargeMessage(path: string, kind: FileKind): Message {
+  return ['{0} is larger than the limit of {1}', path, sizeLimits[kind].text];
 }

@@ -68,7 +68,7 @@ export async function readClass(
   for (const [done, file] of files.entries()) {
     const progress: Phrase = ['{0}: {1} of {2}', file, done + 1, files.length];
     context.reportProgress({ task: progress });
-    const isTooLarge = fileSystem().status(pathToOpen(file)).size > maxFileBytes;
+    const isTooLarge = fileSystem().status(pathToOpen(file)).size > maxFileBytes('handIn');
     const bytes = isTooLarge ? Uint8Array.of() : readBytes(file);
     const decoded = unlessFailed(() => userText(bytes, file));
     const text = withPlainSpaces(decoded ?? '');
@@ -111,7 +111,7 @@ export async function readClass(
           '{0} was handed in and cannot be read: it is damaged or incomplete. Ask for it again',
           file,
         ];
-        if (isTooLarge) problem = tooLargeMessage(file);
+        if (isTooLarge) problem = tooLargeMessage(file, 'handIn');
         else if (decoded === undefined) problem = new UnknownEncoding(file).phrase;
         context.err(localized(context, problem));
       } else if (paths.includes(file)) context.err(localized(context, ['{0} is not a hand-in', file]));

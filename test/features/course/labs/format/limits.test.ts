@@ -39,11 +39,18 @@ test('bad files do not break lint for a lab beside them', () => {
   expect(exitCode).toBe(1);
   expect(stdout.trimEnd().split('\n')).toEqual([
     `deep.md:11: ${tooDeep}`,
-    'large.md:1: large.md is larger than the limit of 16 MB',
+    'large.md:1: large.md is larger than the limit of 300 kB',
     expect.stringContaining('folder.md cannot be read'),
     'ok good.md',
   ]);
   expect(sandbox.run('kafka-lab lab start good.md --yes')).toMatchObject({ stderr: '', exitCode: 0 });
+});
+
+test('an exam and an exercise name their limits', () => {
+  write('large.yaml', `id: x\ntitle: x\nseed: 1\ntasks:\n${'  - lab: 1\n'.repeat(30_000)}`);
+  expect(sandbox.run('kafka-lab exam start large.yaml').stderr).toContain('is larger than the limit of 300 kB');
+  write('deep.yaml', `goal: ${'['.repeat(20_000)}`);
+  expect(sandbox.run('kafka-lab practice deep.yaml').stderr).toContain(tooDeep);
 });
 
 test('lab report names the limit for a hand-in', () => {
