@@ -39,4 +39,5 @@ export const reportSentences = {
   'All answers, with names': '질문별 답과 이름',
   'A running drill cannot be handed in. Finish it first: kafka-lab drill finish':
     '진행 중인 훈련은 제출할 수 없습니다. 먼저 끝내세요: kafka-lab drill finish',
+  '{0} has more than {1} lists and objects': '{0}에 든 목록과 객체가 {1}개를 넘습니다',
 } as const;

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { projectFolder } from '../../../projectFiles';
+import { projectFolder } from '../../../process/sandbox';
 
 const program = `
 const { createCluster } = require('kafka-lab');

@@ -11,6 +11,12 @@ type FileKind = keyof typeof sizeLimits;
 
 export const maxFileBytes = (kind: FileKind): number => sizeLimits[kind].bytes;
 
+/** In a hand-in. An empty object needs twenty times the memory of its text. */
+export const maxBrackets = 300_000;
+
+export const hasTooManyBrackets = (text: string): boolean =>
+  text.split(/[[{]/, maxBrackets + 2).length > maxBrackets + 1;
+
 /** The deepest nesting in the Markdown or the front matter of a lab. */
 export const maxNesting = 100;
 

@@ -13,7 +13,7 @@ import { pathToOpen } from '../../../../host/process/commandState';
 import { firstBytes } from '../../../../storage/store/clusterFile';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { localized } from '../../../common/command/language';
-import { maxFileBytes, tooLargeMessage } from '../format/limits';
+import { hasTooManyBrackets, maxBrackets, maxFileBytes, tooLargeMessage } from '../format/limits';
 import {
   bundleKind,
   type HandIn,
@@ -71,7 +71,8 @@ export async function readClass(
     const isTooLarge = fileSystem().status(pathToOpen(file)).size > maxFileBytes('handIn');
     const bytes = isTooLarge ? Uint8Array.of() : readBytes(file);
     const decoded = unlessFailed(() => userText(bytes, file));
-    const text = withPlainSpaces(decoded ?? '');
+    const isTooDense = hasTooManyBrackets(decoded ?? '');
+    const text = isTooDense ? '' : withPlainSpaces(decoded ?? '');
     const parts = textsInBundle(text);
     const workOf = (author: { readonly name: string }): FileWork => {
       // macOS may store a Korean name as separate letters, which sort and align differently.
@@ -112,6 +113,7 @@ export async function readClass(
           file,
         ];
         if (isTooLarge) problem = tooLargeMessage(file, 'handIn');
+        else if (isTooDense) problem = ['{0} has more than {1} lists and objects', file, maxBrackets];
         else if (decoded === undefined) problem = new UnknownEncoding(file).phrase;
         context.err(localized(context, problem));
       } else if (paths.includes(file)) context.err(localized(context, ['{0} is not a hand-in', file]));

@@ -46,6 +46,11 @@ test('bad files do not break lint for a lab beside them', () => {
   expect(sandbox.run('kafka-lab lab start good.md --yes')).toMatchObject({ stderr: '', exitCode: 0 });
 });
 
+test('lint explains no diff for a mistyped check', () => {
+  write('typo.md', lab('```check\n1 record lost\n```'));
+  expect(sandbox.run('kafka-lab lab lint typo.md --yes').stderr).toBe('1 of 1 files have problems\n');
+});
+
 test('an exam and an exercise name their limits', () => {
   write('large.yaml', `id: x\ntitle: x\nseed: 1\ntasks:\n${'  - lab: 1\n'.repeat(30_000)}`);
   expect(sandbox.run('kafka-lab exam start large.yaml').stderr).toContain('is larger than the limit of 300 kB');
@@ -57,4 +62,6 @@ test('lab report names the limit for a hand-in', () => {
   write('kim.json', '{ "kind": "lab-hand-in"');
   truncateSync(join(sandbox.folder, 'kim.json'), 17 * 2 ** 20);
   expect(sandbox.run('kafka-lab lab report kim.json').stderr).toContain('kim.json is larger than the limit of 16 MB');
+  write('kim.json', `{ "kind": "lab-hand-in", "data": [${'{},'.repeat(300_000)}{}] }`);
+  expect(sandbox.run('kafka-lab lab report kim.json').stderr).toMatch(/more than 300,?000 lists and objects/);
 });
