@@ -1,8 +1,8 @@
-import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { execFileSync } from '../../../childProcess.mjs';
 import { projectFolder } from '../../../process/sandbox';
 
 const program = `
@@ -26,7 +26,7 @@ test.skipIf(!existsSync('/proc/self/fd'))(
   () => {
     const folder = mkdtempSync(join(tmpdir(), 'forgotten-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
-    const options = { cwd: projectFolder, env: { ...process.env, TMPDIR: folder }, timeout: 120_000 };
+    const options = { cwd: projectFolder, env: { ...process.env, TMPDIR: folder } };
     const [openCount, topics] = String(execFileSync(process.execPath, ['-e', program], options)).split('\n');
     expect(Number(openCount)).toBeLessThanOrEqual(8);
     expect(topics).toBe('a');

@@ -1,8 +1,10 @@
 import type { Phrase } from '../../../../base/text/phrase';
+import { optionValue } from '../../../../base/typedCall';
 import { whyClusterUntrusted } from '../../../../host/files/ownership';
 import { pathExists } from '../../../../storage/store/clusterFile';
 import { activityIn, currentActivity } from '../../activity/current';
 import { type CliContext, CliRefusal } from '../context';
+import { readCall } from './readCall';
 
 /**
  * Returns the path for a new cluster, which is that of the working directory. Commands can use a cluster of a parent
@@ -10,7 +12,7 @@ import { type CliContext, CliRefusal } from '../context';
  * @throws CliRefusal if --force may mean a trusted cluster of a parent folder
  */
 export function newClusterPath({ path, ownPath, home, argv }: CliContext): string {
-  if (path === ownPath || !argv.includes('--force')) return ownPath;
+  if (path === ownPath || optionValue(readCall(['kafka-lab', ...argv])!, 'force') === undefined) return ownPath;
   if (activityIn(home).clusterId !== undefined || whyClusterUntrusted(path, home) !== undefined) return ownPath;
   throw new CliRefusal([
     '{0}. Replace it from there, or leave out --force to make another one here',
