@@ -54,7 +54,7 @@ export function testSavedFiles(layout: string): void {
     expect(report).toMatchObject(JSON.parse(releasedOutput('lab-report')));
     if (version > 9) return;
     expect(report.data[0]).toMatchObject({ score: null, attempt: null });
-    expect(labIn('new')('lab report hand-in.json')).toMatch(/unknown +unknown\n/);
+    expect(labIn('new')('lab report hand-in.json')).toMatch(/the-last-one +unknown +1 +0 +unknown /);
   });
 
   test.each([

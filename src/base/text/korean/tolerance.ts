@@ -91,7 +91,7 @@ export const toleranceSentences = {
     '사본은 ELR이 켜져 있다고 가정하지만, 업그레이드한 클러스터에서는 꺼져 있을 수 있습니다. 실행 중인 클러스터를 복사하면 실제 값을 읽습니다.',
   'The copy lacks {0}, so commits are not counted.': '사본에 {0}{이/가} 없어 오프셋 커밋은 세지 않았습니다.',
   'Groups cannot work now, because {0} needs {1} running brokers.':
-    '{0}{을/를} 만들려면 브로커 {1}대가 필요해 지금은 그룹이 동작하지 않습니다.',
+    '{0} 생성에 브로커 {1}대가 필요해 그룹이 동작하지 않습니다.',
   'One failure can stop writes until a timeout ends, which takes {0} s ({1}).':
     '장애가 한 번만 나도 타임아웃이 끝날 때까지 {0}초 동안 쓰기가 멈출 수 있습니다({1}).',
   'The search assumes that all brokers have the same {0}, but they differ.':

@@ -139,11 +139,11 @@ test('two racks survive the failure of one if the controllers are in three racks
   expect(sandbox.run(`kafka-lab tolerance ${question}`).exitCode).toBe(0);
 });
 
-test.runIf(hasScript)('only a terminal gets the verdict, and the reason for the 1 of any', async () => {
+test.runIf(hasScript)('a terminal and a pipe get the verdict, and the reason for the 1 of any', async () => {
   const command = 'kafka-lab tolerance --config min.insync.replicas=2';
   const shown = await sandbox.onTerminal(`stty cols 80 rows 24; ${command} 2> /dev/null`, []);
   expect(shown).toMatch(
     /^[^\n]*Survives one broker.*even in a good layout.*Nothing to change for one failure\. This accident needs 3/s,
   );
-  expect(sandbox.run(command).stdout).not.toMatch(/Survives|good layout/);
+  expect(sandbox.run(command).stdout).toMatch(/^Survives one broker.*good layout/s);
 });

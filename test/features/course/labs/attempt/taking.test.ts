@@ -130,16 +130,16 @@ describe('a lab', () => {
     expect(runAll('kafka-lab lab skip')).toContain('but you skipped steps');
   });
 
-  test('judges a guess at the end of its step: a wrong one with a cross, and a right one with a tick', () => {
+  test('judges a guess at the end of its step', () => {
     runAll(...toStep3);
     expect(runAll('kafka-lab lab answer 1')).toMatch(/^Your guess: "It has no leader/);
     runAll('kafka-lab broker stop 2', describeOrders);
-    expect(runAll('kafka-lab lab check')).toMatch(/^✗ Not right. You said: It has no leader/m);
+    expect(runAll('kafka-lab lab check')).toMatch(/^You said "It has no leader.* The right answer is "Broker 3/m);
     runAll('kafka-lab lab reset', 'kafka-lab lab start 1 --again', create, 'kafka-lab lab next');
     expect(runAll('kafka-lab lab answer 2')).toMatch(/^Your answer: 2\n/);
     runAll('kafka-lab lab next');
     runAll('kafka-lab lab answer 2', 'kafka-lab broker stop 2', describeOrders);
-    expect(runAll('kafka-lab lab check')).toMatch(/^✓ Right. Broker 3/m);
+    expect(runAll('kafka-lab lab check')).toMatch(/^You said "Broker 3.* That is right\./m);
   });
 
   test('suggests the right command for a mistyped one', () => {
