@@ -142,7 +142,6 @@ describe('a topic that refuses writes', () => {
 
   test.each([
     ['the solution ends that way too', { front, solution: [stopTwo] }, [stopTwo]],
-    ['the lab does not ask for the rule', {}, [stopTwo]],
     ['writes only wait for a follower', { front }, ['kafka-lab fault slow-follower 3']],
     ['it is my own, with a word of the lab as its name', { front }, [create('old', '3'), 'kafka-lab broker stop 3']],
   ])('passes if %s', async (_, lab, commands) => {
@@ -187,8 +186,8 @@ describe('a risky setting passes with a warning, unless the solution leaves it t
 test.each([
   [`kafka-topics ${server} --alter --topic orders --partitions 2`, 'orders got more partitions'],
   [alter('--topic orders --add-config delete.retention.ms=5'), 'its delete.retention.ms is 5 instead of 86400000'],
-])('only a strict lab stays open after %s', async (command, text) => {
-  expect(await verdictAfter(await inOwnLab(), command)).toContain('Step 1 is done');
+])('a harmless lab stays open after %s, unless its solution does so too', async (command, text) => {
+  expect(await verdictAfter(await inOwnLab(), command)).toContain(text);
   const front = 'harmless: strict';
   expect(await verdictAfter(await inOwnLab({ front }), command)).toContain(text);
   expect(await verdictAfter(await inOwnLab({ front, solution: [command] }), command)).toContain('Step 1 is done');

@@ -114,7 +114,7 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
     await press('broker 1 start');
     await broker(1, 'alive').waitFor();
     await page.locator('[data-replica="orders-0@1"][data-role="in-sync"]').waitFor();
-    expect(sandbox.run('kafka-lab events').stdout).toContain('by kafka-lab broker start 1');
+    expect(sandbox.run('kafka-lab events').stdout).toContain('$ kafka-lab broker start 1\n  broker 1: process started');
 
     expect(await page.locator('.answer code').textContent()).toBe('$ kafka-lab broker start 1');
 

@@ -75,7 +75,7 @@ describe('the score', () => {
       'kafka-lab drill repair disk 1',
       'kafka-lab drill diagnose slow-follower 1',
     );
-    const debriefing = runAll('kafka-lab drill finish');
+    const debriefing = runAll('kafka-lab drill finish --full');
     expect(debriefing).toContain('100 of 100 points, passed');
     expect(debriefing).toMatch(
       /broker 1: stops fetching[\s\S]*drill repair disk 1[\s\S]*ISR grows[\s\S]*lab start falling-behind/,

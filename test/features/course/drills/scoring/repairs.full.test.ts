@@ -53,7 +53,7 @@ test('the debriefing names what is left behind, and what the next failure would 
   run('kafka-lab drill start 1 --seed 3');
   run('kafka-lab drill repair disk 1');
   run('kafka-configs --bootstrap-server localhost:9092 --alter --topic bookings --add-config min.insync.replicas=1');
-  expect(run('kafka-lab drill finish --give-up')).toMatch(
+  expect(run('kafka-lab drill finish --give-up --full')).toMatch(
     /✗ min.insync.replicas of bookings is 1 instead of 2\s+What the next failure would do\s+If followers fail/,
   );
 });
@@ -111,7 +111,7 @@ test.each([
 ])('drill 1 at level %i says what the logs have', (level, sentence) => {
   const { run } = newSandbox();
   run(`kafka-lab drill start 1 --seed 5 --level ${level}`);
-  expect(run('kafka-lab drill finish --give-up').replaceAll(/\s+/g, ' ')).toContain(sentence);
+  expect(run('kafka-lab drill finish --give-up --full').replaceAll(/\s+/g, ' ')).toContain(sentence);
 });
 
 test('each group that has lost its coordinator is a right place', () => {
