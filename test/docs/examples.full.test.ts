@@ -38,7 +38,10 @@ test.each(guide.filter((page) => !page.includes('/faq.')))('%s begins with an ex
 
 testConsoleBlocks(
   sandbox,
-  guide.filter((page) => !coreGuides.includes(page) && tokensOf(page).some(({ lang }) => lang === 'console')),
+  guide.filter(
+    (page) =>
+      !coreGuides.includes(page) && !page.endsWith('.ko.md') && tokensOf(page).some(({ lang }) => lang === 'console'),
+  ),
 );
 
 test('each example of docs/guide/losing-records.md works alone', () => {

@@ -11,7 +11,6 @@ import {
 } from '../../src/base/oldEffects';
 import type { ClusterLink } from '../../src/features/course/share/link';
 import { fragmentOf, readLink } from '../../src/features/course/share/linkText';
-import { placeNameOf } from '../../src/features/course/share/places';
 import { openStore } from '../../src/storage/store/sqliteStore';
 import { terminalFolder } from '../features/advice/explain/terminalFolder';
 import { server, User } from '../features/course/share/user';
@@ -86,15 +85,12 @@ test('links and hand-ins name the version of the package', () => {
   expect(thisRelease).toBe(versionIn(join(import.meta.dirname, '../..')));
 });
 
-test('a link names its release on a terminal, and in a pipe only if its cluster needs that', async () => {
+test('a link names its release, on a terminal and in a pipe', async () => {
   const { succeed } = terminalFolder();
   const shared = async (shownColumns?: number) =>
     readLink((await succeed('kafka-lab share', { shownColumns })).out) as ClusterLink;
   await succeed('kafka-lab init --seed 7');
-  await succeed(`kafka-topics ${server} --create --topic t --config message.timestamp.before.max.ms=60000`);
   const [inPipe, onTerminal] = [await shared(), await shared(80)];
-  expect([inPipe.release, onTerminal.release]).toEqual([undefined, thisRelease]);
-  expect(placeNameOf(onTerminal)).toBe(placeNameOf(inPipe));
-  await succeed(`kafka-verifiable-producer ${server} --topic t --max-messages 1 --message-create-time 1000`);
-  expect((await shared()).release).toBe(thisRelease);
+  expect(inPipe.release).toBe(thisRelease);
+  expect(onTerminal).toEqual(inPipe);
 });

@@ -23,7 +23,7 @@ export async function assertChecks(
   texts: readonly string[],
   options: FormatOption,
 ): Promise<void> {
-  const translate = forLearner(userTranslator(context));
+  const translate = forLearner(context, userTranslator(context));
   const checks = parseChecks(texts);
   const session = context.open();
   const refusal = session.hidesOverdueFailure && staleAnswerRefusal(context.streams);

@@ -109,7 +109,7 @@ export function answerQuestion(context: CliContext, number: string, { format }: 
     throw new CliRefusal(['Answer with a number from 1 to {0}', task.choices.length]);
   task.answer = Number(number);
   saveSitting(context.home, { ...sitting, isHandedIn: false });
-  const translate = forLearner(translatorFor(sitting.language));
+  const translate = forLearner(context, translatorFor(sitting.language));
   if (format === 'json') printJson(context, sitting);
   else context.out(translate(['Your answer is {0}. You can change it until: kafka-lab exam next', task.answer]));
 }

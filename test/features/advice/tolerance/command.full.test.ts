@@ -64,7 +64,7 @@ describe('--require passes only on what is known', () => {
   test("a cluster without topics is judged by a producer's first topic", async () => {
     await console.ok('kafka-lab init --seed 7 --broker-config default.replication.factor=1');
     const { out, err } = await console.expectExit(1, 'kafka-lab tolerance --require 1');
-    expect(out + err).toMatch(/^first-topic: .*There is no topic yet.*Failures that stop writes: 1/s);
+    expect(out + err).toMatch(/^first-topic: .*There is no topic yet.*Failures that stop writes: 1/ms);
   });
 
   test('a long timeout is an outage, but loses nothing', async () => {

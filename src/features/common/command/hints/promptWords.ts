@@ -1,6 +1,7 @@
 import type { Translator } from '../../../../base/text/phrase';
 import { shortWords } from '../../activity/activity';
 import { currentActivity } from '../../activity/current';
+import type { CliContext } from '../context';
 import { isAtPrompt } from './shellOffer';
 
 /** These commands show the goal only if no verb follows. */
@@ -26,7 +27,7 @@ export function withShortWords(text: string): string {
   return shortened;
 }
 
-/** Translates with the short words of the prompt. */
-export function forLearner(translate: Translator): Translator {
-  return (phrase) => withShortWords(translate(phrase));
+/** Translates with the short words of the prompt. Text in a pipe or a file may be read where they do not work. */
+export function forLearner({ streams }: CliContext, translate: Translator): Translator {
+  return streams.isTerminal(1) ? (phrase) => withShortWords(translate(phrase)) : translate;
 }

@@ -32,7 +32,7 @@ export class DrillPrinter {
     readonly paint: Paint,
     readonly language: string,
   ) {
-    this.translate = forLearner(translatorFor(language));
+    this.translate = forLearner(context, translatorFor(language));
     this.columns = proseColumns(context);
     // The page's terminal is too low for any text of a drill, so its height is no reason to shorten one.
     const rows = isBesideGuide(context) ? lessonRows : currentHost().terminal.rows || lessonRows;

@@ -68,7 +68,7 @@ export class LabPrinter {
     protected readonly paint: Paint,
     protected readonly attempt: LabAttempt,
   ) {
-    this.translate = forLearner(translatorFor(attempt.progress.language));
+    this.translate = forLearner(context, translatorFor(attempt.progress.language));
     this.isBesideGuide = isBesideGuide(context);
     this.columns = proseColumns(context);
   }

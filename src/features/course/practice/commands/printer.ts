@@ -41,7 +41,7 @@ export class RoundPrinter {
   ) {
     this.columns = proseColumns(context);
     const translate = translatorFor(language);
-    this.translate = isJson ? translate : forLearner(translate);
+    this.translate = isJson ? translate : forLearner(context, translate);
   }
 
   static async of(context: CliContext, round: Round, format?: FormatOption['format']): Promise<RoundPrinter> {
