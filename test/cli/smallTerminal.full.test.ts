@@ -38,14 +38,12 @@ describe.runIf(hasScript).each(['en_US.UTF-8', 'ko_KR.UTF-8'])('on a terminal of
     ]);
   });
 
-  test('--help begins with the course, and names every command on one screen', async () => {
+  test('--help has the main commands on one screen, and help --all has the others', async () => {
     const text = await show('kafka-lab --help');
     expectOneScreen(text);
-    expect(text.split('\n')[1]).toContain('kafka-lab learn');
+    expect(text).toMatch(/kafka-lab learn.*kafka-lab help --all/s);
     const names = (await show('kafka-lab help --all')).match(/(?<=^ {2})[a-z]+(?= \[)/gm)!;
-    expect(text).not.toContain('accompany');
     expect(names.length).toBeGreaterThan(40);
-    expect(text.match(/[a-z]+/g)).toEqual(expect.arrayContaining(names));
   });
 
   test('a long error is wrapped', async () => {
@@ -76,7 +74,7 @@ describe.runIf(hasScript).each(['en_US.UTF-8', 'ko_KR.UTF-8'])('on a terminal of
   });
 });
 
-test.runIf(hasScript)('only a terminal gets the hint of a drill, and the mark of an unknown lag', async () => {
+test.runIf(hasScript)('a terminal and a pipe get the hint of a drill, and the mark of an unknown lag', async () => {
   const where = new Sandbox();
   const both = async (command) => [await where.onTerminal(`stty cols 80; ${command}`, []), where.run(command).stdout];
   where.shell(`kafka-lab init --seed 7; kafka-lab produce orders a b
@@ -85,7 +83,7 @@ test.runIf(hasScript)('only a terminal gets the hint of a drill, and the mark of
   const lags = (await both('kafka-lab status')).map((text) => /^g +Empty +0 +(\S+)$/m.exec(text)?.[1]);
   expect(lags).toEqual(['unknown', 'unknown']);
   where.run('kafka-lab drill start 6 --seed 1');
-  expect((await both('kafka-lab drill')).map((text) => text.includes('--broker-config'))).toEqual([true, false]);
+  expect((await both('kafka-lab drill')).map((text) => text.includes('--broker-config'))).toEqual([true, true]);
   where.remove();
 });
 

@@ -59,7 +59,7 @@ describe.each(damages)('a batch with damage: %s', (_name, change) => {
     expect(verified.stdout).toMatch(/^broken {2}No batch of records .*\n {10}a-0 at offset 1: /m);
     expect(verified.exitCode).toBe(1);
     const ledger = run('kafka-lab ledger');
-    expect(ledger.stdout).toMatch(/^one +a-0 0 .*\n$/);
+    expect(ledger.stdout).toMatch(/^a-0, .*\n +offset 0 +one .*\n$/);
     expect(ledger.stderr).toMatch(/^a-0 is damaged at offset 1: .*\n$/);
     expect(ledger.exitCode).toBe(1);
     for (const options of ['--summary', '--format json']) expect(run(`kafka-lab ledger ${options}`).exitCode).toBe(1);

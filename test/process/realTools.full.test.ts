@@ -74,8 +74,8 @@ describe.skipIf(!hasScript)('beside a real Kafka', () => {
     const shown = await sandbox.onTerminal(
       `PATH=${at('apache/bin')}:$PATH kafka-lab shell`,
       [
-        ['Start here', 'kafka-lab init --force --seed 1\n'],
-        ['Take the course', `${list} </dev/null; trogdor.sh\n`],
+        ['Take the course', 'kafka-lab init --force --seed 1\n'],
+        ['Look at it', `${list} </dev/null; trogdor.sh\n`],
         ['trogdor is not simulated', 'exit\n'],
       ],
       { LC_ALL: 'C' },

@@ -214,7 +214,7 @@ export class Sandbox {
       'kafkaClient.cjs',
       `sqlite/${addonName()}`,
     ].map((each) => `dist/${each}`);
-    for (const path of ['package.json', 'bin/kafka-lab.cjs', ...built])
+    for (const path of ['package.json', 'bin/kafka-lab.cjs', 'fixtures/explain/noEffect.yaml', ...built])
       cpSync(join(projectFolder, path), join(copy, path), { recursive: true, dereference: true });
     return copy;
   }
@@ -237,7 +237,9 @@ export class Sandbox {
   }
 
   private environment(more: Readonly<Record<string, string>>): Record<string, string> {
-    const { KAFKA_LAB_DEBUG: _, NO_COLOR: __, FORCE_COLOR: ___, ...inherited } = process.env as Record<string, string>;
-    return { ...inherited, KAFKA_LAB_HOME: this.home, ...more };
+    // A command gets the colours of a usual terminal, wherever the tests run.
+    const unwanted = ['KAFKA_LAB_DEBUG', 'NO_COLOR', 'FORCE_COLOR', 'CI'];
+    const inherited = Object.entries(process.env).filter(([name]) => !unwanted.includes(name));
+    return { ...Object.fromEntries(inherited), TERM: 'xterm', KAFKA_LAB_HOME: this.home, ...more };
   }
 }

@@ -28,7 +28,7 @@ test.skipIf(!canCompile)('a cluster works on a file system without shared memory
     kafka-lab ledger`;
   const { stdout, stderr, exitCode } = sandbox.shell(script, { LD_PRELOAD: library });
   expect(exitCode, stderr).toBe(0);
-  expect(stdout).toMatch(/one +a-0.*two +b-0/s);
+  expect(stdout).toMatch(/a-0, .* offset 0 +one .*b-0, .* offset 0 +two /s);
   // Bytes 18 and 19 of SQLite's header are 1 if the file uses a rollback journal.
   expect(readFileSync(sandbox.file).subarray(18, 20)).toEqual(Buffer.from([1, 1]));
   expect(readdirSync(sandbox.home).filter((name) => name.startsWith('cluster.db-'))).toEqual([]);

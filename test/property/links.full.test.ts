@@ -40,7 +40,9 @@ test('after any broken and slow links the replicas agree again, and no write wit
       }
       expect(await lab('verify')).toMatchObject({ exitCode: 0 });
       const { out } = await lab('ledger');
-      for (const entry of out.match(/the ISR got it.*/g) ?? []) expect(entry).toMatch(/on \d,\d,\d +committed/);
+      const acknowledged = out.match(/(?<=the ISR got it\n)(?: {2}.*\n)+/g) ?? [];
+      for (const row of acknowledged.flatMap((rows) => rows.trimEnd().split('\n')))
+        expect(row).toMatch(/on \d,\d,\d +committed/);
       const partitions = console.withSession((session) => session.read((view) => view.partitions(view.topic('a')!)));
       expect(partitions.map(({ isr }) => isr.length)).toEqual([3, 3, 3]);
     } finally {

@@ -189,8 +189,7 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
     await terminal.run('y');
     expect(await terminal.run('kafka-lab init')).toContain('Which Kafka?');
     await terminal.type('1\nmany\n2\n');
-    await terminal.press('ArrowDown', 'Enter');
-    await terminal.waitForText(/Write a whole number[\s\S]*Which clock\? manual[\s\S]* 2\/2 brokers \$$/);
+    await terminal.waitForText(/Write a whole number[\s\S]* 2\/2 brokers \$$/);
 
     await terminal.enter('kafka-lab watch');
     await terminal.waitForText('q quit');

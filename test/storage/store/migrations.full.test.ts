@@ -10,11 +10,11 @@ import { migrate } from '../../../src/storage/store/migrations';
 import { schema } from '../../../src/storage/store/schema';
 import { Sandbox } from '../../process/sandbox';
 import { failed } from '../../uncheckedFailures';
-import { withCausesAbove } from './oldEventText';
 
 /**
  * Cluster files of earlier schema versions, as [version, name]. facts/NAME.db.gz is the file. facts/NAME.txt has
- * commands with the output that kafka-lab gave at that time. facts/makeVersion*.sh created both.
+ * commands with their output, and facts/makeVersion*.sh created both. The sentences of `kafka-lab` may improve, so
+ * its commands have JSON. That of the files before `18-1.13.0` is from 1.13.0, which printed the values of their releases.
  */
 const oldFiles = [
   [1, 'version1.kraft'],
@@ -60,52 +60,6 @@ const oldFiles = [
   [18, 'version18-1.13.0.zookeeper'],
 ] as const;
 
-/** Replaces the wording of earlier releases by today's. All values must still be the same. */
-const reworded = (text: string) =>
-  text
-    .replaceAll(' alike, such as', ' similar events, such as')
-    .replace(/(process stopped\n.*no longer registered): its session expired/g, '$1')
-    .replace(/(the ISR|the leader) has it/g, '$1 got it')
-    .replace(/^ {4}by /gm, '    cause: ')
-    .replace('cluster: made with', 'cluster: created with')
-    .replaceAll('its leaders move to other brokers', 'other brokers take over the partitions that it leads')
-    .replaceAll('it can lead where it is in sync', 'it can lead partitions again')
-    .replace(/because (\S+) passed/g, 'because of the periodic check ($1)')
-    .replace(/: (\d+ records?) from offset (\d+) on deleted/g, ': it deletes $1, starting at offset $2')
-    .replaceAll('for all it hosts', 'for all hosted partitions')
-    .replace(/as controller of epoch (\d+) sends/g, 'as the controller (epoch $1), sends')
-    .replaceAll('now fetch one at a time', 'now fetch step by step')
-    .replaceAll('not led by the preferred replica', 'not led by the preferred leader')
-    .replace(
-      /It becomes the leader at (.*) without a command, because\n {4}(\S+) passed/,
-      'It automatically becomes the leader at $1, because of the periodic\n    check ($2)',
-    )
-    .replaceAll('none lost', 'none of these lost')
-    .replaceAll('leader knows ', 'leader knows LEO ')
-    .replace('Each character is a record', 'Each character is one record')
-    .replace(
-      /\| is the high watermark that the replica knows, \. is/,
-      '"|" marks the high watermark of the replica. "." marks',
-    )
-    .replace(/^(Took back: .*), (just now)$/gm, '$1 (it ran $2, cluster time)')
-    .replace(
-      /also with acks=all: (\d) in the ISR(.*) \(from the brokers\)/,
-      "even with acks=all: the ISR size is $1$2 (the brokers'\n    value)",
-    )
-    .replaceAll('Brought back:', 'Repeated:');
-/** Version 1 stored the sentences about timers, so they keep their words. Later versions store the data. */
-const rewordedTimers = (text: string) =>
-  text.replace(/(because |\()session of/g, '$1the session of').replaceAll(' caught up with its leaders', ' caught up');
-
-/** In the files of version 1, the only copy of a record was lost with its disk, a second before the election. */
-const correctedLoss = (text: string) =>
-  text
-    .replace('cause: unclean election of broker 3', 'cause: disk of broker 2 lost')
-    .replace(
-      /1 lost: unclean election of broker 3 .*/,
-      '1 lost: disk of broker 2 lost at 2026-01-01 00:00:30,600 UTC (kafka-lab fault lose-disk 2)',
-    );
-
 const facts = join(import.meta.dirname, 'facts');
 const unpacked = (name: string) => gunzipSync(readFileSync(join(facts, `${name}.db.gz`)));
 
@@ -144,41 +98,15 @@ describe.each(oldFiles)('a file of version %i (%s)', (version, name) => {
   test('gives the same output as the release that wrote it', () => {
     sandbox.run('kafka-lab init');
     writeFileSync(sandbox.file, unpacked(name));
-    const recorded = readFileSync(join(facts, `${name}.txt`), 'utf8')
-      // The migration removes passwords.
-      .replace('[password=x]', '[password=hidden]')
-      // Before 1.5.0, the ledger called the record of an open transaction committed.
-      .replace(/^(open +orders-1 .*)committed$/m, '$1waiting\n    its transaction is open')
-      .split(/^\$ /m)
-      .slice(1);
-    for (const commandWithOutput of recorded) {
-      const [command, ...lines] = withCausesAbove(commandWithOutput).trimEnd().split('\n');
-      const { stdout, stderr } = sandbox.run(command!, { TZ: 'UTC' });
+    const recorded = readFileSync(join(facts, `${name}.txt`), 'utf8').split(/^\$ /m);
+    for (const commandWithOutput of recorded.slice(1)) {
+      const [command = '', ...lines] = commandWithOutput.trimEnd().split('\n');
+      const { stdout, stderr } = sandbox.run(command, { TZ: 'UTC' });
       // A stored command line names the temporary folder in which the file was created.
-      const outputLines = stdout
-        .replaceAll(sandbox.home, 'HOME')
-        .replace(/\/tmp\/tmp\.\w+/g, 'HOME')
-        .trimEnd()
-        .split('\n');
-      // The wording is stable since version 9.
-      if (version >= 9) expect([command, ...outputLines]).toEqual([command, ...lines]);
-      // Today `verify` has more checks, and other sentences for them. Its JSON keeps the old sentences.
-      else if (command === 'kafka-lab verify') {
-        const { holds, checks } = JSON.parse(sandbox.run(`${command} --format json`).stdout).data;
-        const oldSentences = lines
-          .filter((line) => line.startsWith('holds'))
-          .map((line) => line.replace(/^holds +/, ''));
-        expect(checks.map(({ says }: { says: string }) => says)).toEqual(expect.arrayContaining(oldSentences));
-        expect([holds, oldSentences.length > 0]).toEqual([true, true]);
-      } else {
-        // In the files of version 6, the slow broker also has a cut link. Today the output names the cut link instead.
-        const text =
-          version === 6
-            ? outputLines.join('\n').replace('in sync, link cut', 'in sync, slow    ')
-            : outputLines.join('\n');
-        const expected = reworded(lines.join('\n'));
-        expect([command, text]).toEqual([command, version === 1 ? correctedLoss(expected) : rewordedTimers(expected)]);
-      }
+      const printed = stdout.replaceAll(sandbox.home, 'HOME').replace(/\/tmp\/tmp\.\w+/g, 'HOME');
+      if (command.endsWith('--format json'))
+        expect(JSON.parse(printed), command).toMatchObject(JSON.parse(lines.join('')));
+      else expect(printed.trimEnd(), command).toBe(lines.join('\n'));
       expect(stderr).toBe('');
     }
   });

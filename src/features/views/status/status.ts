@@ -143,12 +143,12 @@ const waysBack: ByActivity<Message> = {
 };
 
 /** A hint for a terminal. It names the cluster if the folder may have several, and the way back to the user's own. */
-function clusterLines({ home, streams }: CliContext, { paint, translate }: Canvas): readonly string[] {
+function clusterLines({ home, streams }: CliContext, { translate }: Canvas): readonly string[] {
   if (!streams.isTerminal(1) || startedLabIds(home).length === 0) return [];
   const activity = activityIn(home);
   const name = translate(['This is {0}.', activity.clusterName()]);
   const wayBack = pathExists(clusterFileIn(home)) && waysBack[activity.activityKind];
-  return [wayBack ? paint.warning(`${name} ${translate(wayBack)}`) : paint.faint(name)];
+  return [wayBack ? `${name} ${translate(wayBack)}` : name];
 }
 
 /** Listeners, ACLs and users come first, because they stand for most of the security settings. */

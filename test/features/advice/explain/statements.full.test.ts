@@ -213,7 +213,9 @@ test('a topic shows its settings, its problems and a rack that its replicas shar
   expect(await onTerminal('status')).toContain('Risk: Replicas of t-0 share a rack');
   const page = await run('broker stop 2', 'explain t');
   expect(page).toContain('Topic t: 2 partitions, replication factor 2 Its own settings: min.insync.replicas=2');
-  expect(page).toMatch(/t-0: The leader refuses acks=all.* The ISR of t-0 lacks replica 2: broker 2 was stopped by/);
+  expect(page).toMatch(
+    /The leader refuses acks=all: the ISR of t-0.* The ISR of t-0 lacks replica 2: broker 2 was stopped by/,
+  );
   expect(page).toMatch(/Broker 3 in rack b leads 0.*Risk: Replicas of t-0 share a rack.*needs every replica/);
 });
 

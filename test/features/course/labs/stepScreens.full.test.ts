@@ -49,12 +49,12 @@ test.each([
   expect(oneLine(await shell.type('kafka-server-stop 1'))).toMatch(/stopped every broker of the machine: .* \$ undo/);
 });
 
-test("only a pipe gets the sample of replication show in the pipe's form", async () => {
+test('a terminal and a pipe get the same sample of replication show', async () => {
   const shell = await shellIn(8, 1);
   const onTerminal = await shell.type('kafka-lab lab status --full');
   expect(onTerminal).toContain('Wrote 1 record');
-  expect(onTerminal).not.toContain('|0');
+  expect(onTerminal).toContain('| [one]');
   const sandbox = new Sandbox();
   onTestFinished(() => sandbox.remove());
-  expect(sandbox.run('kafka-lab lab start 8').stdout).toContain('|0');
+  expect(sandbox.run('kafka-lab lab start 8').stdout).toContain('| [one]');
 });

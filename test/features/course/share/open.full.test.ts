@@ -201,7 +201,7 @@ describe('an opened link', () => {
       .slice('kl1x'.length + 8)
       .replace(/Z(\d)/g, (_, digit) => 'Z+/'[digit]!);
     expect(String(gunzipSync(Buffer.from(data, 'base64')))).toMatch(
-      /^{"kind":"drill","seed":42,"level":1,"key":"[0-9a-f]{8}"}$/,
+      /^{"kind":"drill","seed":42,"level":1,"key":"[0-9a-f]{8}","release":"[\d.]+"}$/,
     );
     expect(await sender.link('--drill 5 --seed 42')).toBe(link);
 

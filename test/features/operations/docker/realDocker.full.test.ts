@@ -29,7 +29,7 @@ afterEach(() => rmSync(sandbox.folder, { recursive: true }));
 
 function runScript(...lines: string[]) {
   writeFileSync(join(sandbox.folder, 'script.sh'), `${lines.join('\n')}\n`);
-  return sandbox.shell(`${withFakes} kafka-lab shell < script.sh`);
+  return sandbox.shell(`${withFakes} KAFKA_LAB_ALLOW=sudo kafka-lab shell < script.sh`);
 }
 
 function realCalls(): string[] {
@@ -104,7 +104,7 @@ test('a lab reaches the real docker only with --shell, and only before it has si
   const write = (...lines: string[]) =>
     writeFileSync(join(sandbox.folder, 'page.md'), `\`\`\`console\n${lines.join('\n')}\n\`\`\`\n`);
   const run = (option = '') => sandbox.shell(`${withFakes} kafka-lab lab run page.md --yes ${option}`);
-  write('$ kafka-lab init --quiet', '$ docker first', '$ sudo docker second');
+  write('$ kafka-lab init --quiet', '$ docker first', '[exit code 7]', '$ sudo docker second', '[exit code 7]');
   expect(run()).toMatchObject({ exitCode: 1 });
   expect(realCalls()).toEqual([]);
   run('--shell');

@@ -53,14 +53,14 @@ test('equal records with acks=0 count one by one, and an equal later record does
   expect(check.stdout + check.stderr).toContain('refused with MESSAGE_TOO_LARGE');
 });
 
-test('only the copy that a retry wrote is doubled, and a pipe does not show it', () => {
+test('only the copy that a retry wrote is doubled', () => {
   const write = 'kafka-lab produce pings same --acks 1';
   run(write, write, 'kafka-lab fault lose-ack pings-0');
   run(`kafka-producer-perf-test ${pings} --num-records 1 --throughput -1 --record-size 5 --command-property acks=1`);
   const { records, topics } = json();
   expect(records.map(({ retry }: { retry?: string }) => retry)).toEqual([undefined, undefined, undefined, 'doubled']);
   expect(topics[0].doubled).toBe(1);
-  expect(run('kafka-lab ledger pings').stdout).not.toContain('doubled');
+  expect(run('kafka-lab ledger pings').stdout.match(/^.*doubled: .*/gm)).toEqual([expect.stringContaining('offset 3')]);
 });
 
 test.each([

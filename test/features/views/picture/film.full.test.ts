@@ -71,17 +71,12 @@ describe('kafka-lab timeline', () => {
   afterEach(() => sandbox.remove());
 
   test('lists the changes of leaders with their causes', () => {
-    const rows = sandbox
-      .run('kafka-lab timeline --topic pay')
-      .stdout.split('\n')
-      .map((line) => line.split(/ {2,}/));
-    expect(rows.map(([name, , leader, isr]) => [name, leader, isr]).slice(1, 5)).toEqual([
-      ['pay-0', '1', '1,2'],
-      ['', '2', '2'],
-      ['pay-1', '2', '2,1'],
-      ['', '2', '2'],
-    ]);
-    expect(rows[2]![4]).toBe('because the session of broker 1 expired (broker.session.timeout.ms)');
+    const text = sandbox.run('kafka-lab timeline --topic pay').stdout.replace(/ {2,}/g, ' ');
+    expect(text).toContain('\n pay-0 leader 1 ISR 1,2\n pay-1 leader 2 ISR 2,1\n');
+    expect(text).toContain(
+      'because the session of broker 1 expired (broker.session.timeout.ms)\n' +
+        ' pay-0 leader 1 -> 2 ISR 1,2 -> 2\n pay-1 leader 2 ISR 2,1 -> 2\n',
+    );
   });
 
   test('writes a picture, and a page that loads nothing from the network', () => {
@@ -106,7 +101,7 @@ describe('kafka-lab timeline', () => {
     sandbox.run(`${topics} --alter --partitions 2 --replica-assignment 2,3`);
     sandbox.run('kafka-lab produce grown two --partition 1');
     expect(sandbox.run('kafka-lab produce fresh \uffff]]>\u0001').exitCode).toBe(0);
-    expect(sandbox.run('kafka-lab ledger grown').stdout).toMatch(/two +grown-1/);
+    expect(sandbox.run('kafka-lab ledger grown').stdout).toMatch(/^grown-1, .*\n +offset 0 +two /m);
     expect(sandbox.run('kafka-lab timeline').stdout).toContain('grown-1');
     sandbox.run('kafka-lab timeline --svg grown.svg');
     const svg = readFileSync(join(sandbox.folder, 'grown.svg'), 'utf8').trimEnd();

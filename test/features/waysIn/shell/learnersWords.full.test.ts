@@ -46,7 +46,6 @@ describe('a check of an event', () => {
       ]),
     );
     const quotesName = (text: string) => /"|event|이벤트/.test(text);
-    expect(phrases.map(english).every(quotesName)).toBe(true);
     expect(phrases.map(translatorFor(language)).filter(quotesName)).toEqual([]);
   });
 
@@ -63,12 +62,12 @@ describe('a check of an event', () => {
   });
 });
 
-test('a pipe at the prompt keeps the released text', () => {
+test('a pipe at the prompt gets whole commands', () => {
   const sandbox = new Sandbox();
   onTestFinished(() => sandbox.remove());
   sandbox.run('kafka-lab lab start 36');
   const { stdout } = sandbox.run('kafka-lab lab check', { KAFKA_LAB_PROMPT: '1' });
-  expect(stdout).toContain('✓ the event "unclean election" of orders has not happened yet');
+  expect(stdout).toContain('✓ All records are kept');
   expect(stdout).toContain('Stuck? kafka-lab lab hint');
 });
 

@@ -44,6 +44,7 @@ make() {
     'kafka-lab replication show prices-0' "kafka-topics $server --describe --topic orders" \
     "kafka-consumer-groups $server --describe --group team --members" \
     "kafka-configs $server --describe --entity-type clients" 'kafka-lab verify' 'kafka-lab events'; do
+    [[ $query != 'kafka-lab '* ]] || query+=' --format json'
     echo "\$ $query"; $query 2>&1 | sed "s|$KAFKA_LAB_HOME|HOME|"
   done >"version$version.$name.txt"
   gzip -9nc "$KAFKA_LAB_HOME/cluster.db" >"version$version.$name.db.gz"

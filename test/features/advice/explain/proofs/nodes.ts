@@ -59,7 +59,16 @@ const powerFailure = lines(lab('fault power-off 1', 'broker start 1'), endOffset
 
 /** Broker 2 returns, and must copy 5 MB. */
 const catchingUp = (...commands: string[]) =>
-  lines(init(), create('1:2'), ...commands, lab('broker stop 2'), load(50, 100_000), lab('broker start 2'), describe);
+  lines(
+    init(),
+    create('1:2'),
+    ...commands,
+    lab('broker stop 2'),
+    load(50, 100_000),
+    lab('broker start 2'),
+    lab('clock advance 2s'),
+    describe,
+  );
 const setRate = (name: string, value: string) =>
   `kafka-configs $S --alter --broker ${name.startsWith('leader') ? 1 : 2} --add-config ${name}=${value}`;
 const setReplicas = (name: string, value: string) =>

@@ -7,7 +7,7 @@ import { projectFolder } from '../../../../process/sandbox';
 import { User } from '../../share/user';
 
 async function debriefingOf(start: string): Promise<string> {
-  const text = await new User().ok(`kafka-lab drill start ${start}`, 'kafka-lab drill finish --give-up');
+  const text = await new User().ok(`kafka-lab drill start ${start}`, 'kafka-lab drill finish --give-up --full');
   return text.replaceAll(/\s+/g, ' ');
 }
 

@@ -117,7 +117,7 @@ test('a failed check names mistyped topics and settings that Kafka accepted', ()
   for (const command of commandsIn(run('kafka-lab lab solution').stdout)) run(command);
   run('kafka-lab lab next');
   // "3번" is Korean for "number 3".
-  expect(run('kafka-lab lab answer 3번').stdout).toContain('✓ Right.');
+  expect(run('kafka-lab lab answer 3번').stdout).toContain('Your guess: "One hour');
   expect(run('kafka-lab lab check').stdout).not.toContain('Note:');
 });
 

@@ -148,13 +148,13 @@ describe('progress', () => {
   });
 
   test('counts an answer before the solution, but none after it', () => {
-    play(start, 'lab answer 2', 'lab solution', ...finish);
-    expect(reported()).toMatchObject({ rightAnswers: 2, solutions: 1, score: 67, attempt: 1 });
     expect(play(start, 'lab solution', 'lab answer 2')).toContain('This answer does not count');
     play(...finish);
-    expect(reported()).toMatchObject({ rightAnswers: 1, answers: 2, score: 33, attempt: 2 });
+    expect(reported()).toMatchObject({ rightAnswers: 1, answers: 2, score: 33, attempt: 1 });
+    play(start, 'lab answer 2', 'lab solution', ...finish);
+    expect(reported()).toMatchObject({ rightAnswers: 2, solutions: 1, score: 67, attempt: 2 });
     play(start);
-    expect(listed()).toMatchObject({ state: 'done', score: 33, solutions: 1 });
+    expect(listed()).toMatchObject({ state: 'done', score: 67, solutions: 1 });
   });
 
   test.each([
@@ -168,13 +168,17 @@ describe('progress', () => {
     expect(listed()).toMatchObject({ state: 'done', score: 100, stepsSkipped: 0 });
   });
 
-  test('of an earlier release has no score if the order of solution and answer is unknown', () => {
-    const newFields = ['isAfterSolution', 'isDoneAlone', 'maxPoints', 'attempt', 'review'];
-    const makeOld = () => editProgress((key, value) => (newFields.includes(key) ? undefined : value));
+  const newFields = ['isAfterSolution', 'isDoneAlone', 'maxPoints', 'attempt', 'review'];
+  const makeOld = () => editProgress((key, value) => (newFields.includes(key) ? undefined : value));
+
+  test('of an earlier release keeps its score', () => {
     play(start, 'lab answer 1', ...finish);
     makeOld();
     expect(listed().score).toBe(67);
     expect(jsonOf('lab review').due).toBe(1);
+  });
+
+  test('of an earlier release has no score if the order of solution and answer is unknown', () => {
     play(start, 'lab solution', 'lab answer 2', ...finish);
     makeOld();
     expect(play('lab list')).toContain('done, score unknown');
@@ -211,8 +215,8 @@ test('lab report names the learners for each answer, in whichever language they 
   play(start, 'lab answer 1', 'lab hand-in --name kim');
   play(`${start} --lang ko`, 'lab answer 1', 'lab hand-in --name lee');
   play(`${start} --lang en`, 'lab answer 2', 'lab hand-in --name park');
-  expect(play('lab report .')).toContain(
-    'What does the broker do?\n  right (1): It stops\n      park\n  wrong (2): It sleeps\n      kim, lee\n',
+  expect(play('lab report . --by question')).toContain(
+    'Right answer: It stops\n  right (1 of 3 learners)\n      park\n  wrong (2 of 3 learners): It sleeps\n      kim, lee\n',
   );
   expect(jsonOf('lab report . --by question')[1].answers).toEqual([
     { answer: null, result: 'unanswered', names: ['kim', 'lee', 'park'] },
