@@ -4,6 +4,7 @@ import { noLeader, type Topic } from '../model/cluster';
 import type { PartitionTexts } from '../model/clusterState';
 import { hasStaleMetadata, partitionsKnownTo } from '../model/linkedNodes';
 import type { ClusterView } from '../model/turn';
+import { isUnderReplicated } from '../model/underReplication';
 
 /** The counts that a broker reports for its partitions (kafka.server.ReplicaManager). */
 export interface BrokerPartitions {
@@ -89,8 +90,7 @@ export class PartitionCounts {
     const counts = this.countsOf(leader);
     const minIsr = minIsrOf(leader, replicas.length);
     counts.leaders++;
-    // Replicas that a reassignment adds do not count before it is complete.
-    if (isr.length < replicas.length - brokerIdList(partition.adding).length) counts.underReplicated++;
+    if (isUnderReplicated({ replicas, isr, addingReplicas: brokerIdList(partition.adding) })) counts.underReplicated++;
     if (isr.length < minIsr) counts.underMinIsr++;
     if (isr.length === minIsr) counts.atMinIsr++;
   }

@@ -24,7 +24,7 @@ export interface TopicOutline {
   readonly name: string;
   /** The numbers of its partitions, such as "0,1". */
   readonly numbers: string;
-  /** The leader, the replicas and the ISR of each, such as "1 1,2 1,2;2 2,1 2". */
+  /** The leader, the replicas, the ISR and the replicas being added of each, such as "1 1,2 1,2 ;2 2,1 2 1". */
   readonly states: string;
 }
 

@@ -4,7 +4,8 @@ import type { Statements } from './connection';
 /** See `StoredCluster.topicOutlines`. One text for each topic is ten times faster than a row for each partition. */
 export function topicOutlines(file: Statements): readonly TopicOutline[] {
   const query = file.sql(`SELECT (SELECT name FROM topic WHERE key = topic) AS name, group_concat(partition) AS numbers,
-    group_concat(concat_ws(' ', leader, replicas, isr), ';') AS states FROM partition GROUP BY topic`);
+    group_concat(leader || ' ' || replicas || ' ' || isr || ' ' || adding, ';') AS states
+    FROM partition GROUP BY topic`);
   return query.all() as TopicOutline[];
 }
 

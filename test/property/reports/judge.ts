@@ -23,7 +23,8 @@ const named = ({ partitions }: Facts, name) => partitions.find((each) => each.na
 const idsIn = (text: string) => text.match(/\d+/g)!.map(Number);
 const hasNoLeader = ({ leader }: Described) => leader === null;
 const refuses = ({ leader, isr, minIsr }: Described) => leader !== null && isr.length < minIsr;
-const lacksReplicas = (each: Described) => hasNoLeader(each) || each.isr.length < each.replicas.length;
+const isUnderReplicated = ({ isr, replicas }: Described) => isr.length < replicas.length;
+const lacksReplicas = (each: Described) => hasNoLeader(each) || isUnderReplicated(each);
 const awaitsPreferred = ({ leader, replicas: [first], isr }: Described) =>
   leader !== null && leader !== first && isr.includes(first!);
 const elected = (before: Facts) => (each: Described) =>
@@ -115,7 +116,7 @@ const checks: Readonly<Record<string, Check>> = {
   [`With a new leader: ${some}\\.`]: ([text], before, after) =>
     isSomeOf(text!, after.partitions.filter(elected(before))),
   'Under-replicated: (\\d+) of (\\d+) partitions\\.': ([count, total], _, { partitions }) =>
-    partitions.filter(lacksReplicas).length === Number(count) && partitions.length === Number(total),
+    partitions.filter(isUnderReplicated).length === Number(count) && partitions.length === Number(total),
   'All replicas are in sync again\\.': (_, before, after) =>
     before.partitions.some(lacksReplicas) && !after.partitions.some(lacksReplicas),
   'Every partition of your topics has a leader again\\.': (_, __, after) => !after.partitions.some(hasNoLeader),

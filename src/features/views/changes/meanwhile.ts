@@ -86,8 +86,9 @@ function coursesSince(view: StoredCluster, before: ClusterState, downtimes: read
     if (!course) continue;
     addTime(course, timeMs, downtimes);
     const { leader = course.state.leader, replicas = course.state.replicas, isr = course.state.isr } = record;
+    const { addingReplicas = course.state.addingReplicas } = record;
     const minIsr = requiredIsrSize(view, course.topic, leader, replicas.length);
-    course.state = partitionState({ leader, replicas, isr }, minIsr);
+    course.state = partitionState({ leader, replicas, isr, addingReplicas }, minIsr);
   }
   const courses = [...byTopicId.values()].flat();
   for (const course of courses) addTime(course, view.nowMs, downtimes);

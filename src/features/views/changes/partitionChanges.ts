@@ -5,6 +5,7 @@ import { noLeader, type Partition } from '../../../sim/model/cluster';
 import type { TopicOutline } from '../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../sim/model/topicNames';
 import type { ClusterView } from '../../../sim/model/turn';
+import { isUnderReplicated } from '../../../sim/model/underReplication';
 
 /** A report has a sentence for each of this many changed partitions. It counts more. */
 const maxNamedPartitions = 3;
@@ -19,7 +20,7 @@ export interface TopicState extends TopicOutline {
   readonly minIsrs: ReadonlyMap<string, number>;
 }
 
-type Placement = Pick<Partition, 'leader' | 'replicas' | 'isr'>;
+type Placement = Pick<Partition, 'leader' | 'replicas' | 'isr' | 'addingReplicas'>;
 
 /** What `kafka-topics --describe` shows of a partition, and what follows from it. */
 export interface PartitionState extends Placement {
@@ -28,6 +29,8 @@ export interface PartitionState extends Placement {
   /** It has a leader, and too few replicas in sync for acks=all. */
   readonly refusesWrites: boolean;
   readonly isUnderReplicated: boolean;
+  /** Unlike `isUnderReplicated`, this includes a replica that a move adds, and a last replica that is down. */
+  readonly lacksReplicas: boolean;
   /** Its first replica is in sync, but another one leads. */
   readonly awaitsPreferredLeader: boolean;
 }
@@ -92,21 +95,26 @@ export function topicStateOf(view: ClusterView, outline: TopicOutline): TopicSta
 
 /** @param text a part of `TopicOutline.states` */
 export function placementOf(text: string): Placement {
-  const [leaderText, replicasText = '', isrText = ''] = text.split(' ');
-  return { leader: Number(leaderText), replicas: brokerIdList(replicasText), isr: brokerIdList(isrText) };
+  const [leaderText, replicasText = '', isrText = '', addingText = ''] = text.split(' ');
+  return {
+    leader: Number(leaderText),
+    replicas: brokerIdList(replicasText),
+    isr: brokerIdList(isrText),
+    addingReplicas: brokerIdList(addingText),
+  };
 }
 
-export function partitionState({ leader, replicas, isr }: Placement, minIsr: number): PartitionState {
+export function partitionState(placement: Placement, minIsr: number): PartitionState {
+  const { leader, replicas, isr } = placement;
   const hasNoLeader = leader === noLeader;
   const [preferred = noLeader] = replicas;
   return {
-    leader,
-    replicas,
-    isr,
+    ...placement,
     minIsr,
     hasNoLeader,
     refusesWrites: !hasNoLeader && isr.length < minIsr,
-    isUnderReplicated: hasNoLeader || isr.length < replicas.length,
+    isUnderReplicated: isUnderReplicated(placement),
+    lacksReplicas: hasNoLeader || isr.length < replicas.length,
     awaitsPreferredLeader: !hasNoLeader && leader !== preferred && isr.includes(preferred),
   };
 }
@@ -134,7 +142,7 @@ export function isCounted(groups: readonly PartitionGroup[]): boolean {
   return countOf(groups.filter(hasChanged)) > maxNamedPartitions;
 }
 
-export type Problem = 'hasNoLeader' | 'refusesWrites' | 'isUnderReplicated' | 'awaitsPreferredLeader';
+export type Problem = 'hasNoLeader' | 'refusesWrites' | 'isUnderReplicated' | 'lacksReplicas' | 'awaitsPreferredLeader';
 
 /** The partitions that have a problem now. */
 export function having(groups: readonly PartitionGroup[], problem: Problem): readonly PartitionGroup[] {

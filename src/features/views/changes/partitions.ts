@@ -34,7 +34,7 @@ export function partitionFindings(
 ): readonly Finding[] {
   const { ofUsers, internal } = changes;
   const changed = ofUsers.filter(hasChanged);
-  const isAllInSync = hasEnded([...ofUsers, ...internal], 'isUnderReplicated');
+  const isAllInSync = hasEnded([...ofUsers, ...internal], 'lacksReplicas');
   const isAlone = countOf(changed) === 1;
   const findings = isCounted(ofUsers)
     ? countedFindings(ofUsers, isAllInSync, tellLeaders)
@@ -68,7 +68,7 @@ function namedFindings(
     ? ['broker {0} leads now (before: {1}).', after.leader, before.leader]
     : ['broker {0} leads now.', after.leader];
   const tellsIsr =
-    after.refusesWrites || (!isAllInSync && after.replicas.length > 1 && (hasNewIsr(group) || after.isUnderReplicated));
+    after.refusesWrites || (!isAllInSync && after.replicas.length > 1 && (hasNewIsr(group) || after.lacksReplicas));
   const findings: Finding[] = [];
   for (const number of group.numbers) {
     const name = `${topic}-${number}`;

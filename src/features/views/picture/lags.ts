@@ -28,9 +28,10 @@ export function followerLags(
   overview: PartitionOverview,
   isReplay: boolean,
 ): readonly FollowerLag[] {
-  const { leader, logs, underReplicated } = overview;
+  const { leader, logs, isr, replicas } = overview;
   // Outside the ISR, a log of the same length may have other records.
-  const mayLag = logs.some(({ endOffset }) => endOffset !== logs[0]!.endOffset) || (underReplicated && logs.length > 0);
+  const mayLag =
+    logs.some(({ endOffset }) => endOffset !== logs[0]!.endOffset) || (isr.length < replicas.length && logs.length > 0);
   if (leader === null || !mayLag) return [];
   const partition = view.partition(view.topic(overview.topic)!, overview.partition)!;
   const logByBroker = view.replicaLogs(partition);

@@ -6,6 +6,7 @@ import { aliveBrokerIds } from '../../../sim/model/liveness';
 import { emptyLog, type ReplicaLog } from '../../../sim/model/log';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../sim/model/topicNames';
+import { isUnderReplicated } from '../../../sim/model/underReplication';
 import { RoleCounter } from './roles';
 import { TopicCache } from './topicCache';
 
@@ -212,7 +213,7 @@ function healthOf(topic: Topic, texts: PartitionTexts, minIsr: number, { alive, 
     offline,
     // Like kafka-topics --under-min-isr-partitions, this includes every partition without a leader.
     underMinIsr: offline || isr.length < minIsr,
-    underReplicated: isr.length < replicas.length,
+    underReplicated: isUnderReplicated({ replicas, isr, addingReplicas: brokerIdList(texts.adding) }),
     notPreferred: leader !== replicas[0],
     lostRecords: lost.size === 0 ? 0 : (lost.get(`${topic.key}-${partition}`) ?? 0),
   };

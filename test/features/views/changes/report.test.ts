@@ -87,6 +87,23 @@ test('many partitions are counted, the worst first', async () => {
   ]);
 });
 
+test("the report and status count as many under-replicated partitions as Kafka's tool lists", async () => {
+  const topic = '--replica-assignment 1:2:3,2:3:1,3:1:2,1:3:2';
+  const { piped, show, data, write } = await cluster({ init: '--profile 2.8-zk --brokers 4', topic });
+  write('plan.json', JSON.stringify({ version: 1, partitions: [{ topic: 'moved', partition: 0, replicas: [3, 4] }] }));
+  await piped(
+    `kafka-topics ${server} --create --topic single --replica-assignment 1,1,1`,
+    `kafka-topics ${server} --create --topic moved --replica-assignment 3`,
+    'produce moved a',
+    'fault slow-follower 4',
+    `kafka-reassign-partitions ${server} --execute --reassignment-json-file plan.json`,
+  );
+  expect(await show('broker stop 1')).toContain('Under-replicated: 4 of 8 partitions.');
+  expect((await data('kafka-lab status')).problems.underReplicated).toBe(4);
+  const listed = await show(`kafka-topics ${server} --describe --under-replicated-partitions`);
+  expect(listed.match(/Partition:/g)).toHaveLength(4);
+});
+
 describe('the leaders', () => {
   const topic = '--replica-assignment 1:2:3,2:3:1,3:1:2,2:1:3,2:1:3';
 
