@@ -35,8 +35,11 @@ async function factsOf({ folder }, copy, profile): Promise<Facts & { isDescribed
   cpSync(join(folder, '.kafka-lab'), join(copy.folder, '.kafka-lab'), { recursive: true });
   const status = await copy.data('kafka-lab status');
   const ledger = (await copy.succeed('kafka-lab ledger --summary', { isTerminal: false })).out;
+  const isGone = (id) =>
+    status.brokers.some((each) => each.id === id && (each.process !== 'running' || each.state === 'joining'));
   const partitions = status.partitions
-    .map(({ topic, partition, leader, replicas, isr, minIsr }) => {
+    .map(({ topic, partition, leader: listedLeader, offline, replicas, isr, minIsr }) => {
+      const leader = offline && isGone(listedLeader) ? null : listedLeader;
       const needed = profiles[profile].strictMinIsr ? Math.min(minIsr, replicas.length) : minIsr;
       return { name: `${topic}-${partition}`, leader, replicas, isr: isr.toSorted(), minIsr: needed };
     })

@@ -18,6 +18,8 @@ const maxListColumns = 38;
 export interface TopicState extends TopicOutline {
   /** For each text in `states`, the size of the ISR that acks=all needed at that moment. */
   readonly minIsrs: ReadonlyMap<string, number>;
+  /** See `ClusterState.goneIds`. */
+  readonly goneIds: readonly number[];
 }
 
 type Placement = Pick<Partition, 'leader' | 'replicas' | 'isr' | 'addingReplicas'>;
@@ -74,8 +76,11 @@ function groupsOf(before: TopicState, after: TopicState): readonly PartitionGrou
     const byEarlier = byStates.get(text) ?? new Map<string, PartitionGroup>();
     let group = byEarlier.get(earlierText);
     if (!group) {
-      const state = partitionState(placementOf(text), after.minIsrs.get(text)!);
-      const earlierState = partitionState(placementOf(earlierText), before.minIsrs.get(earlierText) ?? state.minIsr);
+      const state = partitionState(placementIn(after, text), after.minIsrs.get(text)!);
+      const earlierState = partitionState(
+        placementIn(before, earlierText),
+        before.minIsrs.get(earlierText) ?? state.minIsr,
+      );
       group = { topic, numbers: [], count: 0, before: earlierState, after: state };
       byStates.set(text, byEarlier.set(earlierText, group));
     }
@@ -84,13 +89,19 @@ function groupsOf(before: TopicState, after: TopicState): readonly PartitionGrou
   return [...byStates.values()].flatMap((byEarlier) => [...byEarlier.values()]);
 }
 
-export function topicStateOf(view: ClusterView, outline: TopicOutline): TopicState {
+/** Without a controller, as after the stop of the last broker, a broker that is gone stays listed as the leader. */
+function placementIn({ goneIds }: TopicState, text: string): Placement {
+  const placement = placementOf(text);
+  return goneIds.includes(placement.leader) ? { ...placement, leader: noLeader } : placement;
+}
+
+export function topicStateOf(view: ClusterView, outline: TopicOutline, goneIds: readonly number[]): TopicState {
   const minIsrs = new Map<string, number>();
   for (const text of new Set(outline.states.split(';'))) {
     const { leader, replicas } = placementOf(text);
     minIsrs.set(text, requiredIsrSize(view, outline.name, leader, replicas.length));
   }
-  return { ...outline, minIsrs };
+  return { ...outline, minIsrs, goneIds };
 }
 
 /** @param text a part of `TopicOutline.states` */

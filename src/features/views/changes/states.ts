@@ -1,4 +1,5 @@
 import type { ClusterNode } from '../../../sim/model/cluster';
+import { isBroker, isConsideredAlive, isSameIncarnation } from '../../../sim/model/liveness';
 import type { LossesByEpoch } from '../../../sim/model/lossesByEpoch';
 import type { RecordType } from '../../../sim/model/records';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
@@ -28,6 +29,8 @@ export interface ClusterState extends LossState {
   /** Undefined if no controller can decide. */
   readonly controllerId: number | undefined;
   readonly faultCount: number;
+  /** The brokers that have neither a session nor the process that had it. */
+  readonly goneIds: readonly number[];
   readonly topics: readonly TopicState[];
   readonly logs: ReadonlyMap<string, string>;
 }
@@ -46,6 +49,11 @@ export function lossStateOf({ view }: ClusterSession): LossState {
 /** @param before saves reading the partitions again if none has changed */
 export function clusterStateOf(session: ClusterSession, before?: ClusterState): ClusterState {
   const { view } = session;
+  const isGone = (node: ClusterNode): boolean => isBroker(node) && !isConsideredAlive(node) && !isSameIncarnation(node);
+  const goneIds = view
+    .nodes()
+    .filter(isGone)
+    .map(({ id }) => id);
   return {
     ...lossStateOf(session),
     nowMs: view.nowMs,
@@ -53,10 +61,11 @@ export function clusterStateOf(session: ClusterSession, before?: ClusterState): 
     nodes: view.nodes(),
     controllerId: view.controller.isAvailable(view) ? view.activeController().id : undefined,
     faultCount: view.faults().length,
+    goneIds,
     topics:
-      before && hasSamePartitions(view, before)
+      before && before.goneIds.join() === goneIds.join() && hasSamePartitions(view, before)
         ? before.topics
-        : view.topicOutlines().map((each) => topicStateOf(view, each)),
+        : view.topicOutlines().map((each) => topicStateOf(view, each, goneIds)),
     logs: view.logOutlines(maxComparedLogs),
   };
 }

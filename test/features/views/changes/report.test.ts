@@ -60,6 +60,15 @@ test.each(['4.3-kraft', '2.8-zk'])('after a kill on %s, the offered wait brings 
   expect(await show(/kafka-lab clock advance \d+s/.exec(report)![0])).toContain('orders-0: broker 2 leads now.');
 });
 
+test('a stopped broker leads nothing, although no controller is left to replace it', async () => {
+  const { show } = await cluster({ init: '--profile 2.8-zk' });
+  const report = await show('broker stop 1 2 3');
+  expect(report).toContain('orders-0 has no leader.');
+  expect(report).not.toContain('leads now');
+  expect(await show('broker start 3')).toContain('orders-0: broker 3 leads now.');
+  expect(await show('broker stop 3')).toContain('orders-0 has no leader.');
+});
+
 test('a command that changes nothing says what it has left in place', async () => {
   const { piped, show } = await cluster();
   await piped('fault pause 2', 'clock advance 1m');
