@@ -115,14 +115,14 @@ test('the judge finds a false sentence, and a loss that is not told', async () =
   expect(faults({ ...start, rows: start.rows.slice(1) })).toEqual(['missing: the loss, as the first line']);
 });
 
-test('a report lists the partitions that are still without a leader beside those that have just lost it', async () => {
+test('the count of partitions without a leader includes one that has just lost it', async () => {
   const steps = ['broker stop 2', 'broker stop 3', 'broker start 2', 'fault power-off 1 2', 'broker restart 2'];
   const reports = await play({ profile: '4.4-kraft', partitions: 2, config: 'min.insync.replicas=2', steps });
   const { rows, before, after } = reports.at(-1)!;
-  expect(rows.join('\n')).toMatch(/^a-1 has no leader.*\nStill without a leader: b-0/m);
+  expect(rows.join('\n')).toMatch(/^a-1 has no leader.*\nWithout a leader: 3 partitions, such as b-0/m);
   expect(faultsOf(rows, before, after)).toEqual([]);
-  const withoutA1 = rows.filter((row) => !row.startsWith('a-1'));
-  expect(faultsOf(withoutA1, before, after)).toEqual([expect.stringMatching(/^false: Still without/)]);
+  const tooFew = rows.map((row) => row.replace('3 partitions, such as ', ''));
+  expect(faultsOf(tooFew, before, after)).toEqual([expect.stringMatching(/^false: Without/)]);
 });
 
 test('each sentence of a report agrees with --describe and the ledger', { timeout: 3_600_000 }, async () => {

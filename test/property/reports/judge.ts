@@ -17,7 +17,7 @@ export interface Facts {
   readonly nodes: readonly { id: number; process: string; state?: string; address?: string }[];
 }
 
-type Check = (words: readonly string[], before: Facts, after: Facts, sentences: readonly string[]) => boolean;
+type Check = (words: readonly string[], before: Facts, after: Facts) => boolean;
 
 const named = ({ partitions }: Facts, name) => partitions.find((each) => each.name === name)!;
 const idsIn = (text: string) => text.match(/\d+/g)!.map(Number);
@@ -41,14 +41,10 @@ const passed =
   (problem): Check =>
   ([text], before, after) =>
     [before, after].every((facts) => !problem(named(facts, text!.split(' ').at(-1))));
-/** A partition that has changed may have a sentence of its own. It is not counted again. */
-const othersWith =
+const someWith =
   (problem): Check =>
-  ([text], _, after, sentences) => {
-    const hasOwnSentence = ({ name }: Described) => sentences.some((each) => each.split(/:? /)[0] === name);
-    const others = after.partitions.filter((each) => !hasOwnSentence(each));
-    return isSomeOf(text!, others.filter(problem));
-  };
+  ([text], _, after) =>
+    isSomeOf(text!, after.partitions.filter(problem));
 const nodesThat =
   (holds): Check =>
   ([text], _, after) =>
@@ -97,8 +93,8 @@ const checks: Readonly<Record<string, Check>> = {
     idsIn(text!).every((id) => partitions.some(({ isr }) => isr.includes(id))),
   '(\\S+) has no leader\\. .*': ([name], _, after) => hasNoLeader(named(after, name)),
   '(\\S+-\\d+): ((?:broker \\d+ leads|\\d+ of \\d+ replicas|The replicas|Writes with|all replicas).*)': judgePartition,
-  [`(?:Still w|W)ithout a leader: ${some}\\.(?: .*)?`]: othersWith(hasNoLeader),
-  [`(?:Refusing writes with|Still refusing) acks=all: ${some}\\.(?: .*)?`]: othersWith(refuses),
+  [`(?:Still w|W)ithout a leader: ${some}\\.(?: .*)?`]: someWith(hasNoLeader),
+  [`(?:Refusing writes with|Still refusing) acks=all: ${some}\\.(?: .*)?`]: someWith(refuses),
   'The preferred leader (?:takes over|does not lead) (\\d+ partitions|\\S+) (?:in|yet).*': ([text], _, after) => {
     const waiting = after.partitions.filter(awaitsPreferred);
     return text === (waiting.length === 1 ? waiting[0]!.name : `${waiting.length} partitions`);
@@ -153,7 +149,7 @@ export function faultsOf(rows: readonly string[], before: Facts, after: Facts, j
     }
     judged.add(pattern);
     const words = new RegExp(`^${pattern}$`).exec(sentence)!.slice(1);
-    if (!checks[pattern]!(words, before, after, sentences)) faults.push(`false: ${sentence}`);
+    if (!checks[pattern]!(words, before, after)) faults.push(`false: ${sentence}`);
   }
   const text = sentences.join('\n');
   for (const address of text.match(/(?<=Connect to .*)localhost:\d+/g) ?? [])

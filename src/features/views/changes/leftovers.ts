@@ -1,3 +1,4 @@
+import { byRules } from '../../../base/orderedRules';
 import { offering } from '../../../base/text/phrase';
 import type { ClusterNode } from '../../../sim/model/cluster';
 import { hasProcess, isBroker, isDownWithSession } from '../../../sim/model/liveness';
@@ -26,19 +27,24 @@ export function leftoverFindings(
   return [...partitionLeftovers(groups), ...nodeLeftovers(view, before), ...faultLeftovers(view)];
 }
 
+/** The second sentence is for a count that includes partitions which have just got the problem. */
+const leftoverSentences = {
+  hasNoLeader: ['Still without a leader: {0}. See why: {1}', 'Without a leader: {0}.'],
+  refusesWrites: ['Still refusing acks=all: {0}. See why: {1}', 'Refusing writes with acks=all: {0}.'],
+} as const;
+
 function partitionLeftovers(groups: readonly PartitionGroup[]): readonly Finding[] {
   const hasNumbers = isCounted(groups);
   for (const problem of ['hasNoLeader', 'refusesWrites'] as const) {
     // The report has counted these already.
     if (hasNumbers && groups.some(({ before, after }) => before[problem] !== after[problem])) continue;
-    const left = having(hasNumbers ? groups : groups.filter((group) => !hasChanged(group)), problem);
-    if (left.length === 0) continue;
-    const sentence =
-      problem === 'hasNoLeader'
-        ? 'Still without a leader: {0}. See why: {1}'
-        : 'Still refusing acks=all: {0}. See why: {1}';
+    const left = having(groups, problem).toSorted(byRules(hasChanged));
+    // A changed partition has a sentence of its own.
+    if (left.length === 0 || (!hasNumbers && left.every(hasChanged))) continue;
+    const [forOld, forMixed] = leftoverSentences[problem];
+    if (left.some(({ before }) => !before[problem])) return [{ text: [forMixed, someOf(left)], tone: 'bad' }];
     const command = countOf(left) === 1 ? explainCommand(firstNameOf(left)) : 'kafka-lab explain';
-    return [{ text: [sentence, someOf(left), command], tone: 'bad' }];
+    return [{ text: [forOld, someOf(left), command], tone: 'bad' }];
   }
   return [];
 }
