@@ -1,12 +1,11 @@
 import { toBytes } from '../base/bytes';
 import { DeadlineReached } from '../base/deadline';
 import { LimitReached } from '../base/jvm/limit';
-import { allowsTrials } from '../features/advice/explain/diagnosis/trials';
 import type { TrialPlan } from '../features/advice/slips/trialPlan';
+import { allowsQuickTrial } from '../features/common/command/cluster/trialLimit';
 import { TrialOver, TrialWatcher } from '../features/common/command/toolRuns/trialWatcher';
 import { ClusterFileError } from '../host/files/fileErrors';
 import { inScratchFolder } from '../host/files/scratchFolder';
-import { fileSystem } from '../host/host';
 import { currentCommand, innerCommandState, runWithState } from '../host/process/commandState';
 import { interruptedExitCode } from '../host/process/exitCodes';
 import { capturingStreams } from '../host/terminal/streams';
@@ -15,9 +14,6 @@ import { saveCluster } from '../storage/files/savedClusters';
 import { clusterFileIn, currentPaths } from '../storage/locations/clusterPaths';
 import { closeSessions, withHeldFile, withSession } from '../storage/sessions/openSessions';
 import { type OpenContext, runTool } from './runTool';
-
-/** To copy a larger file takes too long for a hint. */
-const maxCopiedBytes = 100 * 1024 * 1024;
 
 /** The cluster time after which a client gets Ctrl-C. By default, a producer has given up by then. */
 const maxClientMs = 200_000;
@@ -32,7 +28,7 @@ export async function errorOnCopy(
   openContext: OpenContext,
 ): Promise<string | undefined> {
   const { path } = currentPaths;
-  if (!allowsTrials(view) || fileSystem().status(path).size > maxCopiedBytes) return undefined;
+  if (!allowsQuickTrial(view, path)) return undefined;
   const { folder, environment } = currentCommand();
   try {
     return await inScratchFolder('trial', (home) => {

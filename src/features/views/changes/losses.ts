@@ -5,7 +5,11 @@ import { type Finding, sentences } from './finding';
 import { hasContinued, type LossState } from './states';
 
 /** For each partition's name, the number of records that are lost in `one`, but not in `other`. */
-export function lossesBeyond(view: StoredCluster, one: LossState, other: LossState): ReadonlyMap<string, number> {
+export function lossesBeyond(
+  view: StoredCluster,
+  one: Pick<LossState, 'losses'>,
+  other: Pick<LossState, 'losses'>,
+): ReadonlyMap<string, number> {
   const losses = new Map<string, number>();
   if (one.losses.size === 0) return losses;
   const topicNames = new Map(view.topics().map(({ key, name }) => [String(key), name]));
@@ -38,11 +42,11 @@ export function lossFindings(view: StoredCluster, before: LossState, after: Loss
   return [{ text, tone: 'good' }];
 }
 
-function totalOf(losses: ReadonlyMap<string, number>): number {
+export function totalOf(losses: ReadonlyMap<string, number>): number {
   return [...losses.values()].reduce((sum, count) => sum + count, 0);
 }
 
-function placeOf(losses: ReadonlyMap<string, number>): Phrase {
+export function placeOf(losses: ReadonlyMap<string, number>): Phrase {
   const [first = ''] = losses.keys();
   return losses.size === 1 ? first : countPhrase(losses.size, 'partition');
 }

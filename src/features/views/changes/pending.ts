@@ -2,7 +2,7 @@ import { durationPhrase } from '../../../base/text/durations';
 import type { Sentence } from '../../../base/text/korean/sentences';
 import { offering, type Phrase } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
-import { type DueCause, lagTimers } from '../../../sim/model/causes';
+import type { DueCause } from '../../../sim/model/causes';
 import { copyEndMs } from '../../../sim/model/copyRate';
 import { isBroker, isDownWithSession } from '../../../sim/model/liveness';
 import type { ClusterView, DueEvent } from '../../../sim/model/turn';
@@ -25,15 +25,36 @@ const awaitedTimers: Readonly<Partial<Record<TimerKind, Sentence>>> = {
   'shutdown-timed-out': 'Still shutting down: {0}.',
 };
 
-/** These timers elect no leader, so a wait for them needs no warning of a loss. */
-const copyingTimers: readonly TimerKind[] = [...lagTimers, 'caught-up', 'fetched', 'fetched-slowly', 'load'];
+/** The timers that the report tells of. Those in `alike` share a sentence, and it offers to wait for `last`. */
+interface Pending {
+  readonly alike: readonly DueEvent[];
+  readonly scheduled: DueEvent | undefined;
+  readonly last: DueEvent | undefined;
+}
 
-/** What the cluster will do next by itself, and how to let that time pass. */
-export function pendingFindings(view: ClusterView, clockMode: ClockMode): readonly Finding[] {
+function pendingIn(view: ClusterView): Pending {
   const timers = dueEvents(view, view.nowMs).filter(({ atMs }) => Number.isFinite(atMs));
   const awaited = timers.filter((timer) => isAwaited(view, timer));
   const alike = awaited.filter(({ cause }) => awaitedTimers[cause.rule] === awaitedTimers[awaited[0]!.cause.rule]);
   const scheduled = timers.find(({ cause }) => cause.rule === 'scheduled');
+  return { alike, scheduled, last: alike.at(-1) ?? scheduled };
+}
+
+/** The time by which the report offers to move the clock. */
+export function offeredWaitMs(view: ClusterView): number | undefined {
+  const { last } = pendingIn(view);
+  return last && waitMsFor(view, last);
+}
+
+/** Whole seconds. Undefined for a throttled follower, whose timer is only its next fetch. */
+function waitMsFor(view: ClusterView, { cause, atMs }: DueEvent): number | undefined {
+  if (cause.rule === 'caught-up' && cause.throttled) return undefined;
+  return 1000 * Math.max(1, Math.ceil((atMs - view.nowMs) / 1000));
+}
+
+/** What the cluster will do next by itself, and how to let that time pass. */
+export function pendingFindings(view: ClusterView, clockMode: ClockMode): readonly Finding[] {
+  const { alike, scheduled, last } = pendingIn(view);
   const findings = [...(alike.length > 0 ? [awaitedFinding(view, alike)] : unnoticedFailures(view))];
   if (scheduled?.cause.rule === 'scheduled') {
     const first = shellText(scheduled.cause.words);
@@ -41,8 +62,7 @@ export function pendingFindings(view: ClusterView, clockMode: ClockMode): readon
     const command: Phrase = furtherCount > 0 ? ['{0}, and {1} more', first, furtherCount] : first;
     findings.push({ text: ['Pending, due in {0}: {1}', durationPhrase(scheduled.atMs - view.nowMs), command] });
   }
-  const last = alike.at(-1) ?? scheduled;
-  return last ? [...findings, { text: waitAdvice(view, timers, last, clockMode) }] : findings;
+  return last ? [...findings, { text: waitAdvice(waitMsFor(view, last), clockMode) }] : findings;
 }
 
 function isAwaited(view: ClusterView, { cause }: DueEvent): boolean {
@@ -63,14 +83,9 @@ function awaitedFinding(view: ClusterView, timers: readonly DueEvent[]): Finding
   return { text: [awaitedTimers[timers[0]!.cause.rule]!, nodesPhrase(distinct)], tone: 'warning' };
 }
 
-function waitAdvice(view: ClusterView, timers: readonly DueEvent[], last: DueEvent, clockMode: ClockMode): Phrase {
-  // A throttled follower's timer is only its next fetch.
-  if (last.cause.rule === 'caught-up' && last.cause.throttled)
-    return ['Wait for its end: {0}', offering('recovery', 'kafka-lab settle')];
-  const waitMs = 1000 * Math.max(1, Math.ceil((last.atMs - view.nowMs) / 1000));
-  const mayElect = timers.some(({ atMs, cause }) => atMs <= view.nowMs + waitMs && !copyingTimers.includes(cause.rule));
-  const advance = suggested`kafka-lab clock advance ${waitMs / 1000}s`;
-  const command = mayElect ? offering('recovery', advance) : advance;
+function waitAdvice(waitMs: number | undefined, clockMode: ClockMode): Phrase {
+  if (waitMs === undefined) return ['Wait for its end: {0}', offering('recovery', 'kafka-lab settle')];
+  const command = suggested`kafka-lab clock advance ${waitMs / 1000}s`;
   return clockMode === 'live'
     ? ['Wait {0}, or skip that time: {1}', durationPhrase(waitMs), command]
     : ['Let that time pass: {0}', command];

@@ -1,5 +1,5 @@
 import { partitionText } from '../../../base/protocol/topicPartition';
-import { offeredChange } from '../../../base/text/phrase';
+import { offeredChange, type Phrase } from '../../../base/text/phrase';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { partitionAtRisk } from '../../common/command/cluster/lossRisk';
 import { lossWarning } from '../../common/command/hints/lossWarning';
@@ -23,6 +23,8 @@ interface Difference {
   readonly before: ClusterState;
   readonly after: ClusterState;
   readonly losses: readonly Finding[];
+  /** What the offered wait would lose. */
+  readonly warningOfWait: Phrase | undefined;
 }
 
 /** Findings that stay or go together. */
@@ -39,7 +41,7 @@ const listingFinding: Finding = { text: ['List the partitions: {0}', 'kafka-lab 
  * new command gets it too.
  */
 export function reportLines(view: StoredCluster, difference: Difference, canvas: ReportCanvas): readonly string[] {
-  const { before, after } = difference;
+  const { before, after, warningOfWait } = difference;
   const hasSamePartitions = before.topics === after.topics;
   const showsLeftovers = before.lastRecord === after.lastRecord || isRepair(before, after);
   // Reading 100,000 partitions takes longer than a command that changes none.
@@ -59,7 +61,8 @@ export function reportLines(view: StoredCluster, difference: Difference, canvas:
   const isAlone = [losses, nodes, events, controller, settings, meanwhile, partitions].flat().length === 0;
   if (isAlone && canvas.followsTool) return [];
   const clock = single(canvas.followsTool ? [] : clockFindings(before, after, isAlone));
-  const pending = [withWarning(view, pendingFindings(view, after.clockMode))];
+  const waitWarnings: Block = warningOfWait ? [{ text: warningOfWait, tone: 'warning' }] : [];
+  const pending = [[...withWarning(view, pendingFindings(view, after.clockMode)), ...waitWarnings]];
   const leftovers = (showsLeftovers ? leftoverFindings(view, before, changes.ofUsers) : []).map((each) =>
     withWarning(view, [each]),
   );

@@ -18,6 +18,7 @@ import { lossFindings } from './losses';
 import { reportLines } from './report';
 import { findingLines, type ReportCanvas, reportSize } from './reportCanvas';
 import { clusterStateOf, type LossState, lossStateOf } from './states';
+import { doubtfulWait, waitWarning } from './waitWarning';
 
 /** Prints what has changed since it was made. Call it when the command has ended. */
 export type Reporter = (hasSucceeded: boolean) => Promise<void>;
@@ -71,6 +72,8 @@ function stateReporter(
     const context = await command.openContext();
     const canvas = await reportCanvas(context, followsTool);
     // This read runs the timers that are due now. Otherwise the next command would, and would find another cluster.
+    const wait = withOwnSession(streams, (session) => session.read(doubtfulWait));
+    const warningOfWait = wait && (await waitWarning(context, wait));
     const lines = withOwnSession(streams, (session) =>
       session.read((view) => {
         const after = clusterStateOf(session, before);
@@ -79,7 +82,7 @@ function stateReporter(
         const hasOtherActed = followsTool && hasOtherCommandActed(view, before, words);
         const losses = hasOtherActed ? [] : lossFindings(view, before, after);
         return needsReport({ waitedMs: after.nowMs - before.nowMs, hasOtherActed })
-          ? reportLines(view, { before, after, losses }, canvas)
+          ? reportLines(view, { before, after, losses, warningOfWait }, canvas)
           : losses.flatMap((each) => findingLines(each, canvas));
       }),
     );

@@ -349,6 +349,30 @@ describe('a loss', () => {
   });
 });
 
+describe('the offered wait', () => {
+  const behind = ['fault slow-follower 3', 'produce orders a b --acks 1'];
+
+  test.each([
+    ['1:2:3', false],
+    ['1:3:2', true],
+  ])('gets a warning only if it loses records: replicas %s', async (replicas, loses) => {
+    const { piped, show } = await cluster({ topic: `--replica-assignment ${replicas}` });
+    await piped(...behind);
+    const report = await show('broker kill 1');
+    expect(report.match(/^Careful.*?\./gm) ?? []).toEqual(
+      loses ? ['Careful, waiting loses 2 acknowledged records of orders-0.'] : [],
+    );
+    const later = await show('clock advance 1m');
+    expect(later.includes('2 acknowledged records of orders-0 are lost')).toBe(loses);
+  });
+
+  test('is not checked in a cluster that is too large for a trial', async () => {
+    const { piped, show } = await cluster();
+    await piped(`kafka-topics ${server} --create --topic big --partitions 5000 --replication-factor 1`, ...behind);
+    expect(await show('broker kill 1')).toContain('Not checked: whether waiting loses acknowledged records.');
+  });
+});
+
 test('a pipe, KAFKA_LAB_NO_HINTS, a refused command and a lab get no report', async () => {
   const { show, type, piped } = await cluster();
   expect(await type('broker stop 1', { isTerminal: false })).toMatchObject({ out: '', err: '', exitCode: 0 });

@@ -3,13 +3,13 @@ import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replicatio
 import type { Partition } from '../../../../sim/model/cluster';
 import { knowledgeOf } from '../../../../sim/model/knowledge';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { allowsTrials } from '../../../common/command/cluster/trialLimit';
 import { hangingFollowers } from '../../../common/obstacles/blockedWrites';
 import type { Repair } from '../repairs/repair';
 import { repairsBesidesRestoring } from '../repairs/repairs';
 import { planSolutions, type SolutionPlan } from '../repairs/solutions';
 import { type Suspect, suspectsFor } from './suspects';
 import { endlessCopies, type Symptom } from './symptoms';
-import { allowsTrials } from './trials';
 
 /** All that a diagnosis needs from the cluster itself. It is read first, because a trial closes the cluster. */
 export interface SymptomCase {

@@ -3,7 +3,6 @@ import { inScratchFolder } from '../../../../host/files/scratchFolder';
 import { fileSystem } from '../../../../host/host';
 import { join } from '../../../../host/paths';
 import type { CommandCause } from '../../../../sim/model/causes';
-import type { ClusterView } from '../../../../sim/model/turn';
 import { RefusedOperation } from '../../../../sim/operations/operation';
 import { saveCluster } from '../../../../storage/files/savedClusters';
 import { clusterFileIn } from '../../../../storage/locations/clusterPaths';
@@ -23,14 +22,6 @@ export type TrialChange = (session: ClusterSession, folder: string) => void;
 
 /** The cause of a change in a copy that no command makes. */
 export const trialCause: CommandCause = { kind: 'command', words: [] };
-
-/** In clusters with more partitions, `explain` does not try commands in a copy: copying takes too long. */
-const maxTrialPartitions = 5000;
-
-/** Whether the cluster is small enough for trials. */
-export function allowsTrials(view: ClusterView): boolean {
-  return view.topics().reduce((sum, each) => sum + view.partitionCount(each), 0) <= maxTrialPartitions;
-}
 
 /** The step that writes a file for the later commands. */
 export function writePlan(name: string, text: string): TrialChange {

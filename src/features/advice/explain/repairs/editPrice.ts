@@ -4,6 +4,7 @@ import { type Container, type ContainerSpec, type Project, projectOf } from '../
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { createContainers, keepsMetadata, startContainers } from '../../../../sim/operations/containers';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
+import { allowsTrials } from '../../../common/command/cluster/trialLimit';
 import type { CliContext } from '../../../common/command/context';
 import type { ComposeAdvice } from '../../../views/status/compose/advice';
 import {
@@ -14,7 +15,7 @@ import {
   usersTopics,
 } from '../../../views/status/compose/editedContainers';
 import { nameList } from '../../../views/status/effects';
-import { allowsTrials, type TrialChange, trialCause, withTrials } from '../diagnosis/trials';
+import { type TrialChange, trialCause, withTrials } from '../diagnosis/trials';
 import { comeToRest } from '../diagnosis/trialWait';
 import type { EditPrice } from './composeFile';
 import { type Damage, damageIn, isFree, priceOf } from './damage';
