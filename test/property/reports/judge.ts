@@ -78,6 +78,9 @@ const checks: Readonly<Record<string, Check>> = {
   [`${nodes} (?:is|are) frozen\\.(?: .*)?`]: processIs('paused'),
   [`${nodes} (?:(?:is|are) running again|(?:has|have) restarted|(?:was|were) frozen for a while)\\.`]:
     processIs('running'),
+  [`${nodes} (?:has|have) restarted, but (?:has|have) not joined the cluster\\.`]: nodesThat(
+    ({ process, state }) => process === 'running' && state !== 'alive',
+  ),
   [`${nodes} (?:has|have) joined the cluster\\.`]: nodesThat(({ state }) => ['alive', 'silent'].includes(state)),
   [`The sessions? of ${nodes} (?:has|have) ended\\.`]: nodesThat(({ state }) => !['alive', 'silent'].includes(state)),
   [`The cluster (?:has not noticed|cannot notice) the failure of ${nodes} (?:yet|now)\\.`]: nodesThat(

@@ -33,6 +33,8 @@ export const effectSentences = {
   '{0} are new.': '{0}{이/가} 추가됐습니다.',
   '{0} is running again.': '{0}{이/가} 다시 실행 중입니다.',
   '{0} are running again.': '{0}{이/가} 다시 실행 중입니다.',
+  '{0} has restarted, but has not joined the cluster.': '{0}{이/가} 재시작됐지만 클러스터에 합류하지 못했습니다.',
+  '{0} have restarted, but have not joined the cluster.': '{0}{이/가} 재시작됐지만 클러스터에 합류하지 못했습니다.',
   '{0} has restarted.': '{0}{이/가} 재시작됐습니다.',
   '{0} have restarted.': '{0}{이/가} 재시작됐습니다.',
   '{0} was frozen for a while.': '{0}{이/가} 잠시 일시 정지됐었습니다.',

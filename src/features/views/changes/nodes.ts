@@ -23,6 +23,10 @@ const nodeChanges = {
   removed: ['{0} is removed.', '{0} are removed.'],
   added: ['{0} is new.', '{0} are new.'],
   running: ['{0} is running again.', '{0} are running again.'],
+  unjoined: [
+    '{0} has restarted, but has not joined the cluster.',
+    '{0} have restarted, but have not joined the cluster.',
+  ],
   restarted: ['{0} has restarted.', '{0} have restarted.'],
   resumed: ['{0} was frozen for a while.', '{0} were frozen for a while.'],
   joined: ['{0} has joined the cluster.', '{0} have joined the cluster.'],
@@ -39,8 +43,10 @@ function changeOf(
 ): NodeChange | undefined {
   if (!before || !after) return after ? 'added' : 'removed';
   if (before.process !== after.process) return after.process;
-  if (after.process === 'running' && after.processSinceMs > before.processSinceMs)
-    return wasOnlyFrozen ? 'resumed' : 'restarted';
+  if (after.process === 'running' && after.processSinceMs > before.processSinceMs) {
+    if (wasOnlyFrozen) return 'resumed';
+    return isBroker(after) && !after.incarnationRegistered ? 'unjoined' : 'restarted';
+  }
   if (!isBroker(after) || isConsideredAlive(before) === isConsideredAlive(after)) return undefined;
   if (!isConsideredAlive(after)) return 'expired';
   // After an undo, a crashed broker has its session again.

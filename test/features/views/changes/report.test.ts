@@ -179,6 +179,12 @@ test.each(['4.3-kraft', '2.8-zk'])('a restart on %s tells the outage that has pa
   expect(await show('broker start 2')).not.toContain('Meanwhile');
 });
 
+test('a restart that has not brought the broker back says so', async () => {
+  const { piped, type } = await cluster();
+  await piped('controller stop 101 102');
+  expect((await type('broker restart 1 2 3')).err).toContain('Broker 1 has restarted, but has not joined the cluster.');
+});
+
 test('a partition is offline also while a broker that is down stays its leader', async () => {
   const alone = await cluster({ init: '--profile 2.8-zk --brokers 3', topic: '--replica-assignment 1' });
   await alone.piped('broker stop 2 3');
