@@ -240,6 +240,12 @@ export const explainSentences = {
   'Afterwards: {0}.': '그 뒤의 상태: {0}.',
   'Afterwards: {0} partitions recovered, and none with a problem.':
     '그 뒤의 상태: 파티션 {0}개가 복구되고, 문제가 있는 파티션은 없습니다.',
+  'If you only wait, you lose {0} after an acknowledgement ({1}).':
+    '기다리기만 하면 성공 응답을 받은 {0}{이/가} 유실됩니다({1}).',
+  'It does not prevent the loss of {0} ({1}), which waiting loses too.':
+    '그대로 둬도 유실되는 {0}({1})의 유실은 막지 못합니다.',
+  'It deletes the last copy of {0} that the leader has lost ({1}). On a real cluster, copy the log first.':
+    '리더에서 이미 유실된 {0}의 마지막 사본이 삭제됩니다({1}). 실제 클러스터라면 먼저 로그를 복사해 두세요.',
   'Worse than before: {0}.': '전보다 나빠지는 곳: {0}.',
   'Less protected than before: {0} ({1}).': '전보다 보호가 약해지는 곳: {0}({1}).',
   'In all, this affects {0}.': '전체 영향: {0}.',

@@ -1,6 +1,7 @@
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { addedLosses } from '../../../sim/model/lossesByEpoch';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
+import { byPartitionName } from '../../common/command/cluster/partitionKeys';
 import { type Finding, sentences } from './finding';
 import { hasContinued, type LossState } from './states';
 
@@ -10,14 +11,7 @@ export function lossesBeyond(
   one: Pick<LossState, 'losses'>,
   other: Pick<LossState, 'losses'>,
 ): ReadonlyMap<string, number> {
-  const losses = new Map<string, number>();
-  if (one.losses.size === 0) return losses;
-  const topicNames = new Map(view.topics().map(({ key, name }) => [String(key), name]));
-  for (const [key, count] of addedLosses(other.losses, one.losses)) {
-    const [topicKey = '', partition] = key.split('-');
-    if (topicNames.has(topicKey)) losses.set(`${topicNames.get(topicKey)}-${partition}`, count);
-  }
-  return losses;
+  return byPartitionName(view, addedLosses(other.losses, one.losses));
 }
 
 /** The acknowledged records that were lost between the two states, or that `undo` has brought back. */

@@ -5,6 +5,7 @@ import type { Diagnosis } from '../diagnosis/diagnosis';
 import { commandLines, joinedDiagnoses, printDiagnoses } from '../diagnosis/diagnosisPage';
 import { troubleList } from '../diagnosis/troubles';
 import type { ExplainPrinter } from '../printer';
+import { waitingLossTexts } from '../repairs/outcome';
 import type { OtherCause } from './clusterSymptoms';
 
 const indent = 2;
@@ -109,8 +110,10 @@ function causesBeside(first: Diagnosis, diagnosis: Diagnosis): readonly Phrase[]
 
 /** @param first the diagnosis at the top of the page */
 function briefText(diagnosis: Diagnosis, first: Diagnosis): Phrase {
-  const { troubles, sentences, endsAtMs } = diagnosis;
-  const what: Phrase = troubles ? ['Also affected: {0}.', troubleList(troubles)] : sentences[0]!;
+  const { troubles, sentences, endsAtMs, outcome } = diagnosis;
+  const symptom: Phrase = troubles ? ['Also affected: {0}.', troubleList(troubles)] : sentences[0]!;
+  const [loss] = waitingLossTexts(outcome);
+  const what: Phrase = loss ? ['{0} {1}', symptom, loss] : symptom;
   const proved = joinPhrases(causesBeside(first, diagnosis));
   if (proved) return ['{0} Cause: {1}. See: {2}', what, proved, commandFor(diagnosis)];
   if (endsAtMs) return ['{0} It ends by itself at {1}. See: {2}', what, timeText(endsAtMs), commandFor(diagnosis)];

@@ -56,7 +56,10 @@ export async function diagnose(
 }
 
 const mostRecordsFirst = byRules<Repair>(
-  ({ price, newLeader }) => (price?.lostRecords ?? 0) + (newLeader ? acknowledgedLosses(newLeader) : 0),
+  ({ price, outcome, newLeader }) =>
+    (price?.lostRecords ?? 0) +
+    (outcome?.lostByWaiting?.records ?? 0) +
+    (newLeader ? acknowledgedLosses(newLeader) : 0),
   ({ newLeader }) => (newLeader ? lossCount(newLeader) : 0),
   ({ isSafe }) => !isSafe,
   ({ outcome, isSafe }) => (isSafe ? outageCount(outcome) : 0),

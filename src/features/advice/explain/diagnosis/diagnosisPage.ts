@@ -5,7 +5,7 @@ import { shellText } from '../../../../base/text/shell';
 import { timeText } from '../../../../base/text/timeText';
 import { lossText, outcomeText } from '../partition/newLeader';
 import type { ExplainPrinter } from '../printer';
-import { outcomeTexts } from '../repairs/outcome';
+import { outcomeTexts, repairLossTexts, waitingLossTexts } from '../repairs/outcome';
 import { planFile } from '../repairs/reassignmentPlans';
 import type { Repair } from '../repairs/repair';
 import type { Diagnosis } from './diagnosis';
@@ -29,7 +29,7 @@ export function printDiagnosis(
   else if (endsAtMs && next === undefined)
     printer.printText(
       [
-        repairs.length > 0
+        repairs.length > 0 && !outcome?.lostByWaiting
           ? 'You can wait: it ends by itself at {0}. A fix ends it sooner.'
           : 'It ends by itself at {0}.',
         timeText(endsAtMs),
@@ -38,6 +38,7 @@ export function printDiagnosis(
     );
   else if (lookedUntilMs) printer.printText(horizonText(lookedUntilMs), indent);
   if (next && next.lost.length > 0) printer.printText(lossText(next.lost, topicOf(diagnosis)), indent);
+  for (const text of waitingLossTexts(outcome)) printer.printText(text, indent);
   for (const text of outcome ? outcomeTexts(outcome) : []) printer.printText(text, 2 * indent);
   printRepairs(printer, diagnosis, indent);
 }
@@ -90,7 +91,8 @@ function introductionOf({ text = ['Remove the cause.'], kind, isSafe, price }: R
 function* priceTexts({ price, newLeader, outcome }: Repair): Iterable<Phrase> {
   if (price?.lostRecords)
     yield [newLeader ? 'But other partitions lose {0}.' : 'It loses {0}.', countPhrase(price.lostRecords, 'record')];
-  // The outcome names them, unless they would lose their leader without the repair too.
+  if (outcome) yield* repairLossTexts(outcome);
+  // An outcome names them itself.
   if (price?.offlinePartitions && !outcome?.worse.some(({ kind }) => kind === 'no-leader'))
     yield ['It takes {0} offline.', countPhrase(price.offlinePartitions, 'partition')];
 }

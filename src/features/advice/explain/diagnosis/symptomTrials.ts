@@ -41,8 +41,10 @@ export class SymptomTrials {
     const { partition } = this.known.symptom;
     const result = await this.runTrial([], (copy): OwnEnd => {
       const end = this.waitForEnd(copy, (ended) => this.aftermathOf(ended));
+      if (end && !this.letsTimePass) return { atMs: end.atMs };
+      // The next leader of a partition without one names the records that it lacks.
       if (end)
-        return { atMs: end.atMs, ...(this.letsTimePass && { outcome: this.baseline.outcomeOfWaiting(end.seen) }) };
+        return { atMs: end.atMs, outcome: this.baseline.outcomeOfWaiting(end.seen, this.known.solutions && partition) };
       const horizon = copy.read((view) => horizonOf(view, partition ? [partition] : [], ({ replicas }) => replicas));
       return { atMs: null, ...horizon };
     });

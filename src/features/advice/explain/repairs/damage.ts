@@ -1,13 +1,14 @@
-import { partitionText } from '../../../../base/protocol/topicPartition';
+import { partitionText, type TopicPartition } from '../../../../base/protocol/topicPartition';
 import { hasActiveLeader } from '../../../../sim/log/replication';
-import type { PartitionKey } from '../../../../sim/model/cluster';
 import { addedLosses, type LossesByEpoch } from '../../../../sim/model/lossesByEpoch';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { type WrongAddress, wrongAddresses } from '../../../../sim/story/reachability';
 import { clientPlace } from '../../../../storage/sessions/clientPlace';
+import { byPartitionName } from '../../../common/command/cluster/partitionKeys';
 
 /** What is broken in a cluster. A trial compares it before and after a repair. */
 export interface Damage {
+  /** By the name of the partition. */
   readonly lostRecords: LossesByEpoch;
   /** The names of the partitions in which no leader answers, also if the controller has not noticed that yet. */
   readonly offline: ReadonlySet<string>;
@@ -25,18 +26,32 @@ export interface Price {
 export function damageIn(view: StoredCluster): Damage {
   const partitions = view.topics().flatMap((topic) => (topic.deleting ? [] : view.partitions(topic)));
   return {
-    lostRecords: view.ledger.lossesByEpoch(() => true),
+    lostRecords: byPartitionName(
+      view,
+      view.ledger.lossesByEpoch(() => true),
+    ),
     offline: new Set(partitions.filter((each) => !hasActiveLeader(view, each)).map(partitionText)),
     wrongAddresses: wrongAddresses(view, clientPlace()),
   };
 }
 
+/** The damage that a cluster has now, or gets without any command. */
+export function unavoidableDamage(now: Damage, afterWaiting: Damage): Damage {
+  const lostRecords = new Map(now.lostRecords);
+  for (const [name, byEpoch] of afterWaiting.lostRecords) {
+    const counts = new Map(lostRecords.get(name));
+    for (const [epoch, count] of byEpoch) counts.set(epoch, Math.max(count, counts.get(epoch) ?? 0));
+    lostRecords.set(name, counts);
+  }
+  return { ...now, lostRecords, offline: new Set([...now.offline, ...afterWaiting.offline]) };
+}
+
 /** @param except a partition whose lost records the caller names itself */
-export function priceOf(before: Damage, after: Damage, except?: PartitionKey): Price {
-  const exceptKey = except && `${except.topicKey}-${except.partition}`;
+export function priceOf(before: Damage, after: Damage, except?: TopicPartition): Price {
+  const exceptName = except && partitionText(except);
   let lostRecords = 0;
-  for (const [key, count] of addedLosses(before.lostRecords, after.lostRecords))
-    if (key !== exceptKey) lostRecords += count;
+  for (const [name, count] of addedLosses(before.lostRecords, after.lostRecords))
+    if (name !== exceptName) lostRecords += count;
   return { lostRecords, offlinePartitions: [...after.offline].filter((name) => !before.offline.has(name)).length };
 }
 

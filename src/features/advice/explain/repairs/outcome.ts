@@ -1,5 +1,6 @@
+import { partitionText, type TopicPartition } from '../../../../base/protocol/topicPartition';
 import { countPhrase, joinPhrases, type Phrase } from '../../../../base/text/phrase';
-import type { PartitionKey } from '../../../../sim/model/cluster';
+import { addedLosses } from '../../../../sim/model/lossesByEpoch';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { faultList, lastingFaults } from '../../../common/command/cluster/lastingFaults';
@@ -17,7 +18,8 @@ import {
   troubleList,
 } from '../diagnosis/troubles';
 import { longWaitMs } from '../partition/nextLeader';
-import { type Damage, damageIn, isFree, type Price, priceOf } from './damage';
+import { type Damage, damageIn, isFree, type Price, priceOf, unavoidableDamage } from './damage';
+import { deletedCopies, type LostCopies, lostCopiesIn } from './lostCopies';
 import { type AllSafeguards, lessProtected, safeguardsIn } from './safeguards';
 
 // A trial is about one symptom, but what it claims must hold for the whole cluster. So it compares all partitions.
@@ -35,6 +37,22 @@ export interface Outcome {
   readonly lessProtected: readonly string[];
   /** Those that are still active, such as "slow-follower 3". */
   readonly faults: readonly string[];
+  /** The acknowledged records that waiting alone loses, if they are lost here. A new leader names its own. */
+  readonly lostByWaiting?: RecordCount;
+  /** The records that are lost already, and whose last copy the repair deletes. */
+  readonly deletedCopies?: RecordCount;
+}
+
+interface RecordCount {
+  readonly records: number;
+  readonly partitions: readonly string[];
+}
+
+/** Undefined if no partition but `except` has a record. */
+function recordCount(counts: Iterable<readonly [string, number]>, except?: TopicPartition): RecordCount | undefined {
+  const counted = [...counts].filter(([name, count]) => count > 0 && name !== (except && partitionText(except)));
+  const records = counted.reduce((sum, [, count]) => sum + count, 0);
+  return records > 0 ? { records, partitions: counted.map(([name]) => name) } : undefined;
 }
 
 type Troubles = ReadonlyMap<string, TroubleKind>;
@@ -46,14 +64,17 @@ function troublesIn(view: StoredCluster): Troubles {
 export interface Condition {
   readonly troubles: Troubles;
   readonly damage: Damage;
+  readonly lostCopies: LostCopies;
   readonly safeguards: AllSafeguards;
   readonly faults: readonly string[];
 }
 
 export function conditionOf(view: StoredCluster): Condition {
+  const damage = damageIn(view);
   return {
     troubles: troublesIn(view),
-    damage: damageIn(view),
+    damage,
+    lostCopies: lostCopiesIn(view, damage.lostRecords.keys()),
     safeguards: safeguardsIn(view),
     faults: lastingFaults(view),
   };
@@ -80,30 +101,49 @@ export interface Judgement {
 
 /** Compares copies with the cluster as it is now. */
 export class Baseline {
-  private withoutCommand: Promise<Troubles | undefined> | undefined;
+  private withoutCommand: Promise<Condition | undefined> | undefined;
 
   constructor(
     private readonly runTrial: RunTrial,
     readonly now: Condition,
   ) {}
 
-  /** For a copy in which only time has passed. */
-  outcomeOfWaiting(after: Aftermath): Outcome {
-    return this.outcomeOf(after, after.troubles);
+  /** For a copy in which only time has passed. @param except a partition whose lost records the caller names itself */
+  outcomeOfWaiting(after: Aftermath, except?: TopicPartition): Outcome {
+    const lostByWaiting = recordCount(addedLosses(this.now.damage.lostRecords, after.damage.lostRecords), except);
+    return { ...this.outcomeOf(after, after.troubles), ...(lostByWaiting && { lostByWaiting }) };
   }
 
-  /** @param except a partition whose lost records the caller names itself */
-  async judge(after: Aftermath, except?: PartitionKey): Promise<Judgement> {
-    const isAnyWorse = [...after.troubles].some(([name, kind]) => rankOf(kind) < rankOf(this.now.troubles.get(name)));
-    // A trouble that comes in any case, as after an unnoticed crash, is not the repair's.
-    const unavoidable = isAnyWorse ? await this.troublesWithoutCommand() : undefined;
-    const outcome = this.outcomeOf(after, unavoidable ?? this.now.troubles);
-    const price = priceOf(this.now.damage, after.damage, except);
-    return { isSafe: isFree(price) && outcome.worse.length + outcome.lessProtected.length === 0, price, outcome };
+  /**
+   * The price of a repair is what waiting alone does not cost. But it is safe only if nothing at all is lost.
+   * @param except a partition whose lost records the caller names itself
+   */
+  async judge(after: Aftermath, except?: TopicPartition): Promise<Judgement> {
+    const { now } = this;
+    const isHarmless = isFree(priceOf(now.damage, after.damage, except));
+    const isAnyWorse = [...after.troubles].some(([name, kind]) => rankOf(kind) < rankOf(now.troubles.get(name)));
+    const needsComparison = isAnyWorse || !isHarmless || deletedCopies([now.lostCopies], after.lostCopies).size > 0;
+    const waited = (needsComparison && (await this.afterWaiting())) || now;
+    const unavoidable = unavoidableDamage(now.damage, waited.damage);
+    const [all, own] = [now.damage, unavoidable].map(({ lostRecords }) =>
+      addedLosses(lostRecords, after.damage.lostRecords),
+    );
+    const lostByWaiting = recordCount(
+      Array.from(all!, ([name, count]) => [name, count - (own!.get(name) ?? 0)] as const),
+      except,
+    );
+    const copies = recordCount(deletedCopies([now.lostCopies, waited.lostCopies], after.lostCopies), except);
+    const outcome: Outcome = {
+      ...this.outcomeOf(after, waited.troubles),
+      ...(lostByWaiting && { lostByWaiting }),
+      ...(copies && { deletedCopies: copies }),
+    };
+    const isSafe = isHarmless && outcome.worse.length + outcome.lessProtected.length === 0;
+    return { isSafe, price: priceOf(unavoidable, after.damage, except), outcome };
   }
 
-  private troublesWithoutCommand(): Promise<Troubles | undefined> {
-    this.withoutCommand ??= this.runTrial([], (copy) => aftermathOf(copy).troubles);
+  private afterWaiting(): Promise<Condition | undefined> {
+    this.withoutCommand ??= this.runTrial([], (copy) => aftermathOf(copy));
     return this.withoutCommand;
   }
 
@@ -127,6 +167,26 @@ export class Baseline {
 /** The number of partitions that still fail for applications. */
 export function outageCount(outcome: Outcome | undefined): number {
   return outcome ? [...outcome.remaining, ...outcome.worse].filter(({ kind }) => isOutage(kind)).length : 0;
+}
+
+const recordWords = ({ records, partitions }: RecordCount) =>
+  [countPhrase(records, 'record'), firstNames(partitions)] as const;
+
+/** Empty if waiting loses nothing. */
+export function waitingLossTexts(outcome: Outcome | undefined): readonly Phrase[] {
+  const lost = outcome?.lostByWaiting;
+  return lost ? [['If you only wait, you lose {0} after an acknowledgement ({1}).', ...recordWords(lost)]] : [];
+}
+
+/** What a repair does to records, besides its price. */
+export function* repairLossTexts({ lostByWaiting, deletedCopies: copies }: Outcome): Iterable<Phrase> {
+  if (lostByWaiting)
+    yield ['It does not prevent the loss of {0} ({1}), which waiting loses too.', ...recordWords(lostByWaiting)];
+  if (copies) {
+    const sentence =
+      'It deletes the last copy of {0} that the leader has lost ({1}). On a real cluster, copy the log first.';
+    yield [sentence, ...recordWords(copies)];
+  }
 }
 
 /** Empty if only the symptom's own partition had a trouble, and all is well. */

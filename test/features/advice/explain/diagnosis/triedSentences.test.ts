@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest';
+import { terminalFolder } from '../terminalFolder';
+
+const server = '--bootstrap-server localhost:9092';
+const create = (topic: string, options: string) =>
+  `kafka-topics ${server} --create --topic ${topic} --replica-assignment ${options}`;
+const minimum = '--config min.insync.replicas=2';
+const move = `kafka-reassign-partitions ${server} --execute --reassignment-json-file plan.json`;
+
+async function cluster(options: string, ...lines: string[]) {
+  const folder = terminalFolder();
+  /** Returns the output of the last command in one line. */
+  const run = async (...commands: string[]) => {
+    let out = '';
+    for (const line of commands)
+      ({ out } = await folder.succeed(line.startsWith('kafka-') ? line : `kafka-lab ${line}`, { isTerminal: false }));
+    return out.replaceAll(/\s+/g, ' ');
+  };
+  await run(`init --seed 7 ${options}`.trim(), ...lines);
+  const plan = (topic: string, replicas: number[]) =>
+    folder.write('plan.json', JSON.stringify({ version: 1, partitions: [{ topic, partition: 0, replicas }] }));
+  return { run, plan, data: folder.data };
+}
+
+/** In a few seconds, an unclean election loses three records of metrics-0. */
+const beforeUncleanElection = () =>
+  cluster(
+    '--profile 2.8-zk --brokers 4',
+    create('orders', `2:3:4 ${minimum}`),
+    create('metrics', '4:3 --config unclean.leader.election.enable=true'),
+    'fault slow-follower 3',
+    'produce metrics a --acks 1',
+    'clock advance 50s',
+    'produce metrics b c --acks all',
+    'broker kill 4',
+  );
+
+test('a fix is not blamed for the records that waiting loses too', async () => {
+  const { run } = await beforeUncleanElection();
+  const page = await run('explain');
+  expect(page).toMatch(/fault clear 3 It does not prevent the loss of 3 records \(metrics-0\)/);
+  expect(page).not.toContain('It loses');
+  expect(await run('clock advance 20s', 'ledger metrics --summary')).toContain('3 lost');
+});
+
+test('an end without a command names the records that it loses', async () => {
+  const { run, plan } = await cluster('--profile 2.8-zk', create('orders', '2:1:3'), 'fault cut 1 2');
+  plan('orders', [1, 2, 3]);
+  await run('produce orders coffee tea --acks 1', 'clock advance 60s', move);
+  const page = await run(`kafka-leader-election ${server} --election-type preferred --all-topic-partitions`, 'explain');
+  expect(page).toContain('If you only wait, you lose 2 records after an acknowledgement (orders-0).');
+  expect(page).not.toContain('You can wait');
+  expect(await run('clock advance 46s', 'ledger orders --summary')).toContain('2 lost');
+});
+
+test('a fix says that it deletes the last copy of a lost record', async () => {
+  const { run, data } = await cluster('', create('pay', '1:2'), 'broker stop 2', 'produce pay paid', 'broker stop 1');
+  const election = 'kafka-leader-election --bootstrap-server localhost:9093 --election-type unclean --topic pay';
+  expect(await run('broker start 2', `${election} --partition 0`, 'explain')).toContain(
+    'broker start 1 It deletes the last copy of 1 record that the leader has lost (pay-0).',
+  );
+  const holders = async () => (await data('kafka-lab ledger pay')).records[0].heldBy;
+  expect(await holders()).toEqual([1]);
+  await run('broker start 1');
+  expect(await holders()).toEqual([]);
+});
