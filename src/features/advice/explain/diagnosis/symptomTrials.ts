@@ -40,7 +40,8 @@ export class SymptomTrials {
   async ownEnd(): Promise<OwnEnd> {
     const { partition } = this.known.symptom;
     const result = await this.runTrial([], (copy): OwnEnd => {
-      const end = this.waitForEnd(copy, (ended) => this.aftermathOf(ended));
+      // The page names the time of this end, so a partition counts as recovered only if it is so by then.
+      const end = this.waitForEnd(copy, (ended) => this.aftermathOf(ended, ended.view.nowMs));
       if (end && !this.letsTimePass) return { atMs: end.atMs };
       // The next leader of a partition without one names the records that it lacks.
       if (end)
@@ -69,10 +70,10 @@ export class SymptomTrials {
     return (await this.runTrial([], (copy) => isReadAfterAcks1(copy, this.known.symptom.partition!))) ?? false;
   }
 
-  private aftermathOf(copy: ClusterSession): Aftermath {
-    if (this.letsTimePass) return aftermathOf(copy);
+  private aftermathOf(copy: ClusterSession, soonMs?: number): Aftermath {
+    if (this.letsTimePass) return aftermathOf(copy, soonMs);
     const condition = copy.read(conditionOf);
-    return { ...condition, troublesAfterMinute: condition.troubles };
+    return { ...condition, troublesSoon: condition.troubles };
   }
 
   /** @param goOn lets more time pass, because the next preferred election can bring the symptom back */

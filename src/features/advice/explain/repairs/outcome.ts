@@ -26,9 +26,9 @@ import { type AllSafeguards, lessProtected, safeguardsIn } from './safeguards';
 
 /** The whole cluster after a repair, or after waiting. `--format json` prints these fields. */
 export interface Outcome {
-  /** The number of partitions that have a trouble now, and none from a minute after the symptom's end on. */
+  /** The number of partitions that have a trouble now, and none soon after the symptom's end. */
   readonly recovered: number;
-  /** These need longer than that minute, but no further command. */
+  /** These need longer, but no further command. */
   readonly later: readonly string[];
   /** The troubles that last. */
   readonly remaining: readonly Trouble[];
@@ -82,15 +82,15 @@ export function conditionOf(view: StoredCluster): Condition {
 
 /** The condition of a copy at rest. */
 export interface Aftermath extends Condition {
-  readonly troublesAfterMinute: Troubles;
+  readonly troublesSoon: Troubles;
 }
 
-/** It moves the copy's clock. @param endedAtMs when the symptom has ended there */
-export function aftermathOf(copy: ClusterSession, endedAtMs = copy.view.nowMs): Aftermath {
-  copy.advance(Math.max(0, endedAtMs + longWaitMs - copy.view.nowMs));
-  const troublesAfterMinute = copy.read(troublesIn);
+/** It moves the copy's clock. @param soonMs the cluster time by which a partition counts as recovered */
+export function aftermathOf(copy: ClusterSession, soonMs = copy.view.nowMs + longWaitMs): Aftermath {
+  copy.advance(Math.max(0, soonMs - copy.view.nowMs));
+  const troublesSoon = copy.read(troublesIn);
   comeToRest(copy);
-  return { ...copy.read(conditionOf), troublesAfterMinute };
+  return { ...copy.read(conditionOf), troublesSoon };
 }
 
 export interface Judgement {
@@ -147,9 +147,9 @@ export class Baseline {
     return this.withoutCommand;
   }
 
-  private outcomeOf({ troubles, troublesAfterMinute, safeguards, faults }: Aftermath, unavoidable: Troubles): Outcome {
+  private outcomeOf({ troubles, troublesSoon, safeguards, faults }: Aftermath, unavoidable: Troubles): Outcome {
     const ended = [...this.now.troubles.keys()].filter((name) => !troubles.has(name));
-    const later = ended.filter((name) => troublesAfterMinute.has(name));
+    const later = ended.filter((name) => troublesSoon.has(name));
     const lasting = Array.from(troubles, ([partition, kind]): Trouble => ({ partition, kind }));
     const isWorse = ({ partition, kind }: Trouble): boolean =>
       [this.now.troubles, unavoidable].every((other) => rankOf(kind) < rankOf(other.get(partition)));

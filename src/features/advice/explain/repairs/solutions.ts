@@ -183,7 +183,7 @@ export async function leaderRepairs(
   if (needsNoCommand(partition.leader, next) && !isLongWait) return [];
   const inspect = (copy: ClusterSession) => {
     const elected = waitForLeader(copy, partition, records);
-    return elected && { ...elected, after: aftermathOf(copy, elected.atMs) };
+    return elected && { ...elected, after: aftermathOf(copy, elected.atMs + longWaitMs) };
   };
   const attempt = async (
     kind: Repair['kind'],

@@ -35,6 +35,22 @@ const beforeUncleanElection = () =>
     'broker kill 4',
   );
 
+test('a partition counts as recovered only if it is so at the named time', async () => {
+  const { run, data } = await cluster(
+    '--brokers 4',
+    create('orders', `3:1:2,3:4:2 ${minimum}`),
+    create('logs', `4:1 ${minimum}`),
+    'replication catch-up 2m',
+    'broker restart 1',
+    'clock advance 30s',
+    'broker restart 2',
+  );
+  const [{ endsAtMs, outcome }] = (await data('kafka-lab explain')).diagnoses;
+  expect(outcome).toMatchObject({ recovered: 1, later: ['orders-0', 'orders-1'] });
+  await run(`clock advance ${endsAtMs - (await data('kafka-lab clock show')).nowMs}ms`);
+  expect((await data('kafka-lab status')).problems.underReplicated).toBe(2);
+});
+
 test('a fix is not blamed for the records that waiting loses too', async () => {
   const { run } = await beforeUncleanElection();
   const page = await run('explain');
