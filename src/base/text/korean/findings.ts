@@ -119,6 +119,8 @@ export const findingSentences = {
   '{0}. A throttle also limits {1}': '{0}. {1}에도 스로틀이 걸려 있습니다',
   'a throttle will limit how fast {0} can catch up':
     '{0}{이/가} 복제를 재개해도 스로틀 때문에 따라잡는 속도가 제한됩니다',
+  'No cause now, but it would bring the failure back: {0}.':
+    '지금의 원인은 아니지만, 그대로 두면 장애가 재발합니다: {0}.',
   'You can wait: it ends by itself at {0}. A fix ends it sooner.':
     '기다려도 됩니다. 그대로 두면 {0}에 끝납니다. 아래 방법을 쓰면 더 빨리 끝납니다.',
   'It ends by itself at {0}.': '그대로 두면 {0}에 끝납니다.',

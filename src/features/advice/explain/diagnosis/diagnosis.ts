@@ -29,6 +29,8 @@ export interface Diagnosis extends Pick<Symptom, 'kind' | 'subject' | 'troubles'
   /** What running producers add to the causes. */
   readonly lastsBecause?: readonly Phrase[];
   readonly causes: readonly Cause[];
+  /** What is no cause now, but would bring the symptom back. A repair removes that too. */
+  readonly returnsBecause?: readonly Phrase[];
   /** For a partition without a leader: the next one if the user does nothing. Null if none is elected. */
   readonly next?: NextLeader | null;
   /** Every page shows them in this order: the one that keeps most records comes first. */
@@ -97,14 +99,16 @@ async function byTrials(runTrial: RunTrial, known: SymptomCase, baseline: Baseli
   const { atMs: ownEndMs, outcome, ...horizon } = await trials.ownEnd();
   const endsAtMs = known.lastsBecause.length > 0 ? null : ownEndMs;
   const lasts = endsAtMs === null;
-  const proved = await provedCauses(trials.before(ownEndMs ?? Infinity), known);
+  const { all: proved, later } = await provedCauses(trials.before(ownEndMs ?? Infinity), known);
+  const present = proved.filter((each) => !later.includes(each));
   const possible = lasts ? known.likelySuspects : known.awaitedSuspects;
   return {
     ...withoutTrials(known),
     endsAtMs,
     ...(outcome && !lasts && { outcome }),
     ...horizon,
-    causes: proved.length > 0 ? proved.map(asProvedCause) : possible.map(asPossibleCause),
+    causes: present.length > 0 ? present.map(asProvedCause) : possible.map(asPossibleCause),
+    ...(later.length > 0 && { returnsBecause: later.map(({ text }) => text) }),
     repairs: lasts ? await testedRepairs(trials, known, proved) : await fasterRepairs(trials, known, proved, endsAtMs),
   };
 }

@@ -46,7 +46,7 @@ export function printDiagnosis(
 /** Leaves out a proved cause that one of `linesAbove` has named. */
 export function printCauses(
   printer: ExplainPrinter,
-  { kind, causes, endsAtMs }: Diagnosis,
+  { kind, causes, returnsBecause = [], endsAtMs }: Diagnosis,
   linesAbove: readonly Phrase[] = [],
 ): void {
   const isAbove = (wording: Phrase): boolean =>
@@ -56,6 +56,8 @@ export function printCauses(
     else if (![text, ...otherWordings].some(isAbove))
       printer.printText(['Cause, proved on a copy: {0}.', text], indent);
   }
+  for (const text of returnsBecause)
+    printer.printText(['No cause now, but it would bring the failure back: {0}.', text], indent);
   const namesOwnCause = kind === 'group-offset' || kind === 'no-broker' || kind === 'few-brokers';
   if (!endsAtMs && causes.length === 0 && !namesOwnCause) printer.printText(['kafka-lab has found no cause.'], indent);
 }

@@ -9,25 +9,44 @@ interface Proof {
   readonly end: SymptomEnd;
 }
 
+export interface ProvedCauses {
+  /** A lasting repair removes these. */
+  readonly all: readonly Suspect[];
+  /** Those of `all` that do not hold the symptom now. They would bring it back, as after a preferred election. */
+  readonly later: readonly Suspect[];
+}
+
 type Prove = (removed: readonly Suspect[]) => Promise<Proof | undefined>;
 
 /**
  * A smallest set whose removal ends the symptom, and the suspects that can take the place of one of its members.
  * @param trials if the symptom ends by itself, they must accept only an earlier end
  */
-export async function provedCauses(trials: SymptomTrials, known: SymptomCase): Promise<readonly Suspect[]> {
+export async function provedCauses(trials: SymptomTrials, known: SymptomCase): Promise<ProvedCauses> {
   const prove: Prove = async (removed) => {
     const end = removed.length > 0 ? await trials.endWithout(removed) : undefined;
     return end && { removed, end };
   };
   const first = await firstProof(prove, known.suspects);
-  if (!first) return [];
+  if (!first) return { all: [], later: [] };
   const smallest = await withoutNeedless(prove, first);
   const causes: Suspect[] = [];
   for (const suspect of known.suspects) {
     if (smallest.removed.includes(suspect) || (await canStandIn(prove, suspect, smallest, known))) causes.push(suspect);
   }
-  return causes;
+  return { all: causes, later: await laterCauses(trials, smallest.removed) };
+}
+
+async function laterCauses(trials: SymptomTrials, removed: readonly Suspect[]): Promise<readonly Suspect[]> {
+  let present = removed;
+  // A throttle is a cause because it adds a long wait, and not because the symptom would stay.
+  for (const suspect of removed.filter(({ kind }) => kind !== 'throttle')) {
+    const others = without(present, suspect);
+    if (others.length > 0 && (await trials.pausesWithout(others))) present = others;
+  }
+  const later = removed.filter((each) => !present.includes(each));
+  // A symptom that pauses without any removal tells nothing about them.
+  return later.length > 0 && (await trials.pausesWithout([])) ? [] : later;
 }
 
 const without = (all: readonly Suspect[], one: Suspect): readonly Suspect[] => all.filter((each) => each !== one);

@@ -61,6 +61,12 @@ export class SymptomTrials {
     return this.runTrial(this.stepsThatRemove(removed), (copy) => this.waitForEnd(copy, comeToRest));
   }
 
+  /** Whether the symptom ends for the present. Unlike with `endWithout`, it may come back later. */
+  async pausesWithout(removed: readonly Suspect[]): Promise<boolean> {
+    const end = await this.runTrial(this.stepsThatRemove(removed), (copy) => this.waitForEnd(copy, () => undefined));
+    return end !== undefined;
+  }
+
   stepsThatRemove(removed: readonly Suspect[]): readonly TrialStep[] {
     const inOrder = this.known.suspects.filter((each) => removed.includes(each));
     return trialStepsOf(inOrder.flatMap((each) => each.removal ?? each.commands!));

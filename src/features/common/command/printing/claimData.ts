@@ -5,6 +5,7 @@ const phraseListFields = [
   'sentences',
   'because',
   'lastsBecause',
+  'returnsBecause',
   'otherWordings',
   'notes',
   'obstacles',

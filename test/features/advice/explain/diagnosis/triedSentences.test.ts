@@ -80,3 +80,14 @@ test('a fix says that it deletes the last copy of a lost record', async () => {
   await run('broker start 1');
   expect(await holders()).toEqual([]);
 });
+
+test('a slow follower is no cause where it leads, but the fix ends that fault too', async () => {
+  const steps = ['fault slow-follower 3', 'broker kill 2', 'clock advance 15s'];
+  const { run, data } = await cluster('', create('pay', `2:3 ${minimum}`), ...steps);
+  const [{ causes, returnsBecause, repairs }] = (await data('kafka-lab explain')).diagnoses;
+  expect(causes).toMatchObject([{ kind: 'not-running', nodes: [2], isProved: true }]);
+  expect(returnsBecause).toEqual(['the fault slow-follower keeps broker 3 from fetching']);
+  expect(repairs[0].commands).toContainEqual(['kafka-lab', 'fault', 'clear', '3']);
+  await run('broker start 2', 'produce pay coffee --acks all');
+  expect(await run('clock advance 6m', 'explain')).toContain('Cause, proved on a copy: the fault slow-follower');
+});
