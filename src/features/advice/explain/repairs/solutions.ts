@@ -182,9 +182,14 @@ export async function leaderRepairs(
   const isLongWait = next !== null && next.atMs - nowMs >= longWaitMs;
   if (needsNoCommand(partition.leader, next) && !isLongWait) return [];
   const inspect = (copy: ClusterSession) => {
+    const typedAtMs = copy.view.nowMs;
     const elected = waitForLeader(copy, partition, records);
-    return elected && { ...elected, after: aftermathOf(copy, elected.atMs + longWaitMs) };
+    return (
+      elected && { ...elected, waitMs: elected.atMs - typedAtMs, after: aftermathOf(copy, elected.atMs + longWaitMs) }
+    );
   };
+  /** How long the leader takes after a solution's last command, ms. */
+  const waits = new Map<Solution, number>();
   const attempt = async (
     kind: Repair['kind'],
     commands: readonly Words[],
@@ -193,7 +198,7 @@ export async function leaderRepairs(
     const steps = { commands, ...(plan && { plan }) };
     const elected = commands.length > 0 && (await runTrial(stepsWithPlan(steps), inspect));
     if (!elected) return undefined;
-    const { leader, lost, atMs, after } = elected;
+    const { leader, lost, atMs, waitMs, after } = elected;
     const isSooner =
       next && (partition.leader === noLeader || isLongWait) && atMs < next.atMs && lost.length === next.lost.length;
     if (next && !isSooner && lost.length >= next.lost.length) return undefined;
@@ -205,13 +210,32 @@ export async function leaderRepairs(
       ...(completeInOriginal && { isInCopy: true }),
     };
     const judgement = await baseline.judge(after, partition);
-    return {
+    const solution = {
       kind,
       ...steps,
       ...judgement,
       isSafe: judgement.isSafe && lost.length === 0 && !completeInOriginal,
       newLeader,
     };
+    waits.set(solution, waitMs);
+    return solution;
+  };
+  /** The steps of an election are guessed from the state, so each is tried for whether it changes anything. */
+  const withoutIdleSteps = async (whole: Solution): Promise<Solution> => {
+    let best = whole;
+    for (let index = whole.commands.length - 1; index >= 0; index--) {
+      const commands = best.commands.toSpliced(index, 1);
+      const shorter = await attempt(commands.some(isElection) ? 'unclean-election' : 'restore', commands);
+      if (shorter && resultOf(shorter) === resultOf(best) && waits.get(shorter)! <= waits.get(best)!) best = shorter;
+    }
+    return best;
+  };
+  /** The brokers that were stopped for an election return, if the leader is there and no record depends on them. */
+  const withRivalsBack = async (solution: Solution): Promise<Solution> => {
+    const [[, noun, verb, ...ids] = []] = solution.commands;
+    if (noun !== 'broker' || verb !== 'stop' || lossOf(solution) > 0 || waits.get(solution)! > 0) return solution;
+    const longer = await attempt(solution.kind, [...solution.commands, ['kafka-lab', 'broker', 'start', ...ids]]);
+    return longer && recordsOf(longer) === recordsOf(solution) ? longer : solution;
   };
   const returned = new Map<readonly Part[], Solution>();
   for (const { parts, commands } of returns) {
@@ -233,7 +257,7 @@ export async function leaderRepairs(
   const isQuorum = (parts: readonly Part[]) => parts.every((part) => votingReplicas.includes(part));
   // If the quorum's return elects a leader by itself, the election adds nothing.
   if (elected && ![...returned].some(([parts, each]) => isQuorum(parts) && lossOf(each) <= lossOf(elected)))
-    found.push(elected);
+    found.push(await withoutIdleSteps(elected));
   // After a lost disk or a power failure, a replica outside the ISR can have more records than the next leader.
   const leastLoss = Math.min(
     ...[...found.map(({ newLeader }) => newLeader), ...(next ? [next] : [])].map(acknowledgedLosses),
@@ -242,13 +266,18 @@ export async function leaderRepairs(
     for (const commands of attempts) {
       const solution = await attempt('unclean-election', commands);
       if (!solution || acknowledgedLosses(solution.newLeader) >= leastLoss) continue;
-      found.push(solution);
+      found.push(await withRivalsBack(await withoutIdleSteps(solution)));
       break;
     }
   }
   const moved = replacement && (await attempt(replacement.kind, replacement.commands, replacement.plan));
   return moved ? [...found, moved] : found;
 }
+
+const isElection = ([name]: Words): boolean => name === 'kafka-leader-election';
+const resultOf = ({ newLeader, price, outcome }: Solution): string => JSON.stringify([newLeader, price, outcome]);
+const recordsOf = ({ newLeader, price, outcome }: Solution): string =>
+  JSON.stringify([newLeader, price?.lostRecords, outcome?.deletedCopies]);
 
 const lossOf = ({ newLeader }: Solution): number => lossCount(newLeader);
 

@@ -59,6 +59,14 @@ test('a fix is not blamed for the records that waiting loses too', async () => {
   expect(await run('clock advance 20s', 'ledger metrics --summary')).toContain('3 lost');
 });
 
+test('a rescue has no idle step, and starts the broker that it has stopped', async () => {
+  const { run, data } = await beforeUncleanElection();
+  const [{ command, then }] = (await data('kafka-lab explain metrics-0')).waysOut;
+  const lines = [command, ...then].map((words) => words.slice(1).join(' '));
+  expect(lines).toEqual(['broker stop 3', 'settle', 'broker start 4', 'broker start 3']);
+  expect(await run(...lines, 'clock advance 10m', 'ledger metrics --summary')).toContain('none of these lost');
+});
+
 test('an end without a command names the records that it loses', async () => {
   const { run, plan } = await cluster('--profile 2.8-zk', create('orders', '2:1:3'), 'fault cut 1 2');
   plan('orders', [1, 2, 3]);
