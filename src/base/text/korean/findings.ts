@@ -265,8 +265,8 @@ export const findingSentences = {
   '{0} for topic {1}': '토픽 {1}에서는 {0}',
   'producer {0}': '프로듀서 {0}',
   'Broker {0}': '브로커 {0}',
-  'The topic is marked for deletion, so clients cannot use it. The deletion ends when all its replicas are online.':
-    '삭제 대기 중인 토픽이라서 클라이언트가 쓸 수 없습니다. 모든 레플리카가 온라인이 되면 삭제가 끝납니다.',
+  'Topic {0} is marked for deletion, so clients cannot use it. The deletion ends when all its replicas are online.':
+    '토픽 {0}{은/는} 삭제 대기 중이라서 클라이언트가 쓸 수 없습니다. 모든 레플리카가 온라인이 되면 삭제가 끝납니다.',
   'The replication factor of {0} rises: {1}': '{0}의 복제 계수가 늘어납니다: {1}',
   '{0} stands for the name or IP address of this computer.': '{0} 자리에는 이 컴퓨터의 이름이나 IP 주소를 씁니다.',
   'the port is published only at {0}': '포트가 {0}에만 공개되어 있습니다',

@@ -85,7 +85,7 @@ function inspectTopic(view: StoredCluster, topic: Topic, summaryOf: (setting: st
     settings: [...view.configs('topic', topic.name)].map(([name, value]) => ({ name, value, text: summaryOf(name) })),
     effects: [...metadataOutage(view), ...coordinatorEffects(view, partitions)],
     notes: [
-      ...(topic.deleting ? [deletionText] : []),
+      ...(topic.deleting ? [deletionText(topic.name)] : []),
       ...automaticCreation(view, topic),
       ...brokers.filter(({ leads }) => leads > 0).flatMap(({ broker }) => unreachableLeader(view, broker, [])),
       ...lossNotes(view, partitions).slice(0, maxExplained),
@@ -103,7 +103,7 @@ function inspectTopic(view: StoredCluster, topic: Topic, summaryOf: (setting: st
 
 function problemsOf(view: StoredCluster, partition: Partition): readonly Phrase[] {
   // A deletion stops the replicas on purpose, so they are not behind.
-  if (view.topic(partition.topic)!.deleting) return [deletionText];
+  if (view.topic(partition.topic)!.deleting) return [deletionText(partition.topic)];
   const kinds = partitionSymptomKinds.filter((kind) => kind !== 'no-leader');
   return kinds.flatMap((kind) => partitionSymptom(view, [partition], [kind])).flatMap((each) => each.factsIn(view));
 }

@@ -12,8 +12,9 @@ import { suggested } from '../../../common/command/hints/suggestedCommand';
 import { suggestedServer } from '../../../common/command/hints/suggestedServer';
 
 /** Only ZooKeeper mode has this state. */
-export const deletionText: Phrase = [
-  'The topic is marked for deletion, so clients cannot use it. The deletion ends when all its replicas are online.',
+export const deletionText = (topic: string): Phrase => [
+  'Topic {0} is marked for deletion, so clients cannot use it. The deletion ends when all its replicas are online.',
+  topic,
 ];
 
 /** Says that a client's request for metadata has created the topic. Empty if it was created on purpose. */

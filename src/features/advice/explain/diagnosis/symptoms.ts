@@ -58,7 +58,7 @@ export interface Symptom {
 }
 
 const partitionFacts = {
-  deletion: (view, { topic }) => (view.topic(topic)!.deleting ? [deletionText] : []),
+  deletion: (view, { topic }) => (view.topic(topic)!.deleting ? [deletionText(topic)] : []),
   'no-leader'(view, partition) {
     const { leader } = partition;
     const name = partitionText(partition);

@@ -45,7 +45,7 @@ export function printPartition(printer: ExplainPrinter, answer: PartitionAnswer)
       printer.printText(['This was so when the real cluster was copied. The copy does not know why.'], indent);
   }
   for (const { text } of answer.effects) printer.printText(text);
-  if (!offline && answer.writes.outcome === 'deleting') printer.printText(deletionText);
+  if (!offline && answer.writes.outcome === 'deleting') printer.printText(deletionText(topic));
   for (const note of answer.notes) printer.printText(note);
   if (answer.reassignment) {
     printer.printHeading(reassignmentText(answer.reassignment));
@@ -62,7 +62,7 @@ export function printPartition(printer: ExplainPrinter, answer: PartitionAnswer)
         ? ['Why it has no leader:']
         : ['Broker {0} is still listed as the leader, but does not answer:', leader],
     );
-    if (answer.writes.outcome === 'deleting') printer.printText(deletionText, indent);
+    if (answer.writes.outcome === 'deleting') printer.printText(deletionText(topic), indent);
     for (const each of diagnosisOf('no-leader')) printCauses(printer, each);
     if (answer.writes.outcome !== 'deleting')
       for (const line of offlineLines(answer, offline)) printer.printText(line, indent);

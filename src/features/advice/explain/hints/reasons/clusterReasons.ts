@@ -96,7 +96,7 @@ export function deletionReason(view: StoredCluster, name: string): Reason | unde
   const blockers = view
     .partitions(topic)
     .flatMap((each) => each.replicas.flatMap((id) => firstOf(ofReplica(view, each, id), ofMembership(view, id))));
-  return blockedBy(['The deletion of {0} waits', name], blockers, name) ?? explained(deletionText, name);
+  return blockedBy(['The deletion of {0} waits', name], blockers, name) ?? explained(deletionText(name), name);
 }
 
 /** @param askedIds the brokers that the client has asked to create the topic */
