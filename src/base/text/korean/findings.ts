@@ -42,6 +42,10 @@ export const findingSentences = {
     '커밋 마커가 사라져서 뒤에 기록된 마커가 트랜잭션을 중단 처리함',
   'acks=1 lost nothing: no follower was behind when broker {0} died. To see a loss, run this before you write: {1}':
     '브로커 {0}{이/가} 죽을 때 뒤처진 팔로워가 없어서 acks=1인데도 유실이 없었습니다. 유실을 보려면 쓰기 전에 실행하세요: {1}',
+  'Consumers cannot read {1} of {0} that the whole ISR has: the high watermark stands at offset {2}.':
+    '{0}의 {1}{은/는} ISR 전체에 있지만 컨슈머가 읽을 수 없습니다. 하이 워터마크가 오프셋 {2}에 멈춰 있습니다.',
+  '{0} After a follower has left the ISR, this release moves it only with the next write.':
+    '{0} 이 버전에서는 팔로워가 ISR에서 빠진 뒤 다음 쓰기가 있어야 하이 워터마크가 움직입니다.',
   'the offsets of {0} are unknown, because no leader answers': '응답하는 리더가 없어서 {0}의 오프셋을 알 수 없음',
   '{0} has no leader that answers': '{0}에 응답하는 리더가 없음',
   'group {0} has no coordinator': '그룹 {0}에 코디네이터가 없음',

@@ -9,7 +9,7 @@ import { staleLeaders, staleLeaderTexts } from '../../../views/status/staleLeade
 import type { Diagnosis } from '../diagnosis/diagnosis';
 import { failedStartText, lastStartIfFailed } from '../diagnosis/failedStarts';
 import { nodeSymptoms, usablePartitions } from '../diagnosis/symptoms';
-import { lossNotes, openTransactionNotes } from '../partition/partitionNotes';
+import { idleWatermarkNotes, lossNotes, openTransactionNotes } from '../partition/partitionNotes';
 
 const maxOfOneKind = 3;
 
@@ -24,6 +24,7 @@ export function clusterNotes(view: StoredCluster, diagnoses: readonly Diagnosis[
     otherNodes(view, diagnoses),
     staleLeaderTexts(staleLeaders(view, partitions)).map((text) => ['{0}.', text]),
     hasLosses ? usersTopics.flatMap((topic) => lossNotes(view, view.partitions(topic))) : [],
+    view.hasNoLogs() ? [] : partitions.flatMap((each) => idleWatermarkNotes(view, each)),
     otherGroups(view, diagnoses),
     grownTopics(view),
     view.transactions().length > 0 ? partitions.flatMap((each) => openTransactionNotes(view, each)) : [],

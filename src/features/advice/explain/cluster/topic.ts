@@ -19,7 +19,7 @@ import { partitionSymptom, partitionSymptomKinds } from '../diagnosis/symptoms';
 import { ExampleCluster } from '../glossary/exampleCluster';
 import { settingSummary } from '../glossary/settings';
 import type { ExplainOptions } from '../options';
-import { lossNotes, openTransactionNotes } from '../partition/partitionNotes';
+import { idleWatermarkNotes, lossNotes, openTransactionNotes } from '../partition/partitionNotes';
 import { retentionOf } from '../partition/retention';
 import { ExplainPrinter } from '../printer';
 import { unreachableLeader } from './broker';
@@ -89,6 +89,7 @@ function inspectTopic(view: StoredCluster, topic: Topic, summaryOf: (setting: st
       ...automaticCreation(view, topic),
       ...brokers.filter(({ leads }) => leads > 0).flatMap(({ broker }) => unreachableLeader(view, broker, [])),
       ...lossNotes(view, partitions).slice(0, maxExplained),
+      ...written.flatMap((each) => idleWatermarkNotes(view, each)).slice(0, maxExplained),
       ...written.flatMap((each) => openTransactionNotes(view, each)).slice(0, maxExplained),
     ],
     problems: troubled.map((each, index) => ({

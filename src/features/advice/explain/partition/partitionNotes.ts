@@ -1,11 +1,14 @@
 import { partitionText } from '../../../../base/protocol/topicPartition';
 import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { leaderLog, openTransactions, transactionalBatches } from '../../../../sim/log/read';
+import { hasActiveLeader } from '../../../../sim/log/replication';
 import type { Partition } from '../../../../sim/model/cluster';
 import type { LossEvent } from '../../../../sim/model/ledger';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { offsetsTopic } from '../../../../sim/model/topicNames';
+import { nextHighWatermark } from '../../../../sim/rules/highWatermark';
 import { lossReason } from '../../../../sim/story/lossText';
+import { hangingFollowers } from '../../../common/obstacles/blockedWrites';
 import { offsetProblems } from '../../../views/status/offsetProblems';
 import { automaticCreation } from '../cluster/topicOrigin';
 import { lostAfterReading } from './lostAfterReading';
@@ -23,6 +26,7 @@ export function partitionNotes(view: StoredCluster, state: Partition): readonly 
     ...losses,
     ...lostCommits.map(({ sentences }) => sentences[0]!),
     ...openTransactionNotes(view, state),
+    ...idleWatermarkNotes(view, state),
   ];
 }
 
@@ -64,4 +68,21 @@ export function openTransactionNotes(view: StoredCluster, partition: Partition):
       owner?.transactionalId ?? ['producer {0}', producerId],
     ],
   ];
+}
+
+/** Says why records that the whole ISR has are not readable (KAFKA-13091). */
+export function idleWatermarkNotes(view: StoredCluster, partition: Partition): readonly Phrase[] {
+  const { replicas, isr } = partition;
+  if (view.profile.raisesHighWatermarkOnShrink || isr.length === replicas.length) return [];
+  if (!hasActiveLeader(view, partition) || hangingFollowers(view, partition).length > 0) return [];
+  const log = leaderLog(view, partition);
+  const unreadable = nextHighWatermark(log, isr, view.replicaLogs(partition)) - log.highWatermark;
+  if (unreadable === 0) return [];
+  const fact: Phrase = [
+    'Consumers cannot read {1} of {0} that the whole ISR has: the high watermark stands at offset {2}.',
+    partitionText(partition),
+    countPhrase(unreadable, 'record'),
+    log.highWatermark,
+  ];
+  return [['{0} After a follower has left the ISR, this release moves it only with the next write.', fact]];
 }

@@ -99,3 +99,17 @@ test('a slow follower is no cause where it leads, but the fix ends that fault to
   await run('broker start 2', 'produce pay coffee --acks all');
   expect(await run('clock advance 6m', 'explain')).toContain('Cause, proved on a copy: the fault slow-follower');
 });
+
+test.each([
+  ['2.8-zk', true],
+  ['3.9-zk', false],
+])('a high watermark that waits for the next write is explained: %s', async (profile, waits) => {
+  const steps = ['produce t a', 'fault slow-follower 3', 'produce t b --acks 1', 'clock advance 10m'];
+  const { run } = await cluster(`--profile ${profile}`, create('t', '1:2:3'), ...steps);
+  const note = 'Consumers cannot read 1 record of t-0 that the whole ISR has: the high watermark stands at offset 1.';
+  for (const question of ['explain', 'explain t', 'explain t-0'])
+    expect((await run(question)).includes(note), question).toBe(waits);
+  const consume = `kafka-console-consumer ${server} --topic t --partition 0 --offset 0 --timeout-ms 2000`;
+  expect(await run(consume)).toBe(waits ? 'a ' : 'a b ');
+  expect(await run('produce t c --acks 1', 'explain t-0')).not.toContain('Consumers cannot read');
+});
