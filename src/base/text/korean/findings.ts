@@ -100,6 +100,8 @@ export const findingSentences = {
     '{0} 설정 때문에 컨트롤러가 리더를 자동으로 되돌리지 않습니다.',
   'The controller moves leaders back at its periodic check ({0}).':
     '컨트롤러는 주기적으로 확인해서 리더를 되돌립니다({0}).',
+  'The controller moves no leader back while a reassignment runs, here that of {0}.':
+    '재할당이 진행 중이면 컨트롤러는 어떤 리더도 되돌리지 않습니다. 지금은 {0}의 재할당이 진행 중입니다.',
   '{0} It skips a broker whose imbalance is not above {1}.': '{0} 불균형 비율이 {1} 이하인 브로커는 건너뜁니다.',
   'Without a command, it leads from {0} on.': '그대로 두면 {0}에 선호 리더로 돌아갑니다.',
   'On a copy, a replica was still copying at {0}. The trial has not looked further.':

@@ -1,5 +1,5 @@
 import type { Address } from '../../../../base/protocol/network';
-import type { TopicPartition } from '../../../../base/protocol/topicPartition';
+import { partitionText, type TopicPartition } from '../../../../base/protocol/topicPartition';
 import type { Phrase } from '../../../../base/text/phrase';
 import type { Partition } from '../../../../sim/model/cluster';
 import { controllerSetting } from '../../../../sim/model/effectiveConfig';
@@ -12,10 +12,24 @@ import { suggestedAddress } from '../../../common/command/hints/suggestedServer'
 /** A wait of this length (ms) is worth a repair, even if it ends by itself. */
 export const longWaitMs = 60_000;
 
+/** Says which reassignment keeps the controller from electing any preferred leader by itself. */
+export function rebalanceBlockers(view: ClusterView): readonly Phrase[] {
+  if (!view.profile.reassignmentStopsRebalance || !controllerSetting(view, 'auto.leader.rebalance.enable')) return [];
+  for (const [moving] of view.reassigningPartitions()) {
+    if (moving)
+      return [
+        ['The controller moves no leader back while a reassignment runs, here that of {0}.', partitionText(moving)],
+      ];
+  }
+  return [];
+}
+
 /** Says when the controller elects preferred leaders by itself. */
 export function rebalanceRule(view: ClusterView): Phrase {
   if (!controllerSetting(view, 'auto.leader.rebalance.enable'))
     return ['The controller does not move leaders back, because of {0}.', 'auto.leader.rebalance.enable=false'];
+  const [blocker] = rebalanceBlockers(view);
+  if (blocker) return blocker;
   const [interval, share] = [
     'leader.imbalance.check.interval.seconds',
     'leader.imbalance.per.broker.percentage',

@@ -32,7 +32,7 @@ import { type Horizon, horizonOf } from '../diagnosis/trialWait';
 import { completeReplicas } from '../repairs/recordsAtRisk';
 import { needsNoCommand, waitForLeader } from '../repairs/solutions';
 import type { NewLeader, NextLeader } from './newLeader';
-import { addressForElection, electionCommand, leaderCandidates } from './nextLeader';
+import { addressForElection, electionCommand, leaderCandidates, rebalanceBlockers } from './nextLeader';
 import { partitionNotes } from './partitionNotes';
 import { type Retention, retentionOf } from './retention';
 import { type Recovery, tryWaitingWrite, type WriteStatus, writeStatus } from './writes';
@@ -65,6 +65,8 @@ export interface PreferredReplica extends Horizon {
   readonly hasController: boolean;
   /** Why the broker is not in the ISR. Empty if it is in the ISR. */
   readonly because: readonly Phrase[];
+  /** What keeps the controller from electing it by itself. */
+  readonly obstacles?: readonly Phrase[];
   /** The words of the command for a preferred election. It works once the broker is in sync. */
   readonly election: readonly string[];
   /** The broker is in sync, but that command has failed on a copy. */
@@ -223,6 +225,8 @@ function inspectPartition(
   };
   const hasController = view.controller.isAvailable(view);
   const reassignment = reassignmentOf(partition);
+  // The partition's own move has its section.
+  const obstacles = reassignment ? [] : rebalanceBlockers(view);
   const impossibleTopic = impossibleTopics(view).find((each) => each.topic === offsetsTopic);
   return {
     diagnoses,
@@ -282,6 +286,7 @@ function inspectPartition(
           could: isr.includes(first) && servingIds.has(first),
           hasController,
           because: isr.includes(first) ? [] : outOfSyncReasons(first),
+          ...(obstacles.length > 0 && { obstacles }),
           election: electionCommand(addressForElection(view, leader), partition, 'PREFERRED'),
         },
       }),

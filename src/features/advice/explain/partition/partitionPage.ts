@@ -188,7 +188,8 @@ function* preferredLines(
   answer: PartitionAnswer,
   { could: canLead, hasController, because: reasonsOutsideIsr, doesElectionFail, lookedUntilMs }: PreferredReplica,
 ): Iterable<Phrase> {
-  const { next } = answer;
+  const { next, preferred } = answer;
+  yield* preferred?.obstacles ?? [];
   if (!canLead) for (const why of reasonsOutsideIsr) yield ['{0}.', ['{0}, so a clean election cannot choose it', why]];
   if (next) yield ['It automatically becomes the leader at {0}, {1}.', timeText(next.atMs), electionCause(next)];
   else if (lookedUntilMs) yield horizonText(lookedUntilMs);

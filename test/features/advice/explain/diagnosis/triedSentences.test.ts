@@ -77,6 +77,21 @@ test('an end without a command names the records that it loses', async () => {
   expect(await run('clock advance 46s', 'ledger orders --summary')).toContain('2 lost');
 });
 
+test('a move of another topic is named if it blocks the automatic preferred election', async () => {
+  const topics = [create('orders', '3:2:1'), create('big', '1:2')];
+  const { run, plan } = await cluster(
+    '--profile 2.8-zk --brokers 4',
+    ...topics,
+    'produce big a',
+    'fault slow-follower 4',
+  );
+  plan('big', [1, 4]);
+  await run(move, 'broker restart 3', 'clock advance 20m');
+  for (const question of ['explain', 'explain orders-0'])
+    expect(await run(question)).toContain('moves no leader back while a reassignment runs, here that of big-0.');
+  expect(await run(move.replace('execute', 'cancel'), 'clock advance 6m', 'explain orders-0')).toContain('leader 3,');
+});
+
 test('a fix says that it deletes the last copy of a lost record', async () => {
   const { run, data } = await cluster('', create('pay', '1:2'), 'broker stop 2', 'produce pay paid', 'broker stop 1');
   const election = 'kafka-leader-election --bootstrap-server localhost:9093 --election-type unclean --topic pay';
