@@ -47,7 +47,12 @@ const coordinator: Search = (view, line) => {
 const broker: Search = (view, line) => {
   const peer = peerIn(view, line);
   const from = view.node(Number(/(?:replicaId|Controller id)=(\d+)/.exec(line)?.[1]));
-  return peer ? brokerSymptom(view, peer.id, from?.id) : [];
+  if (!peer) return [];
+  // Only brokers log this exception, on a line of its own, which does not name them.
+  const isOfSomeBroker = !from && peer.process === 'running' && /Connection to \d+ was disconnected before/.test(line);
+  if (!isOfSomeBroker) return brokerSymptom(view, peer.id, from?.id);
+  const authors = view.nodes().filter((node) => isBroker(node) && node.process === 'running' && node.id !== peer.id);
+  return authors.flatMap(({ id }) => brokerSymptom(view, peer.id, id));
 };
 
 /** Looks at the node that has logged the line. If the line has no id, it looks at the nodes that could have. */

@@ -104,6 +104,13 @@ test('a fix says that it deletes the last copy of a lost record', async () => {
   expect(await holders()).toEqual([]);
 });
 
+test("a broker's own line about a closed connection leads to the cut link", async () => {
+  const steps = ['fault cut 3 2', 'produce orders a --acks 1', 'clock advance 60s'];
+  const { run } = await cluster('--profile 2.8-zk', create('orders', '2:3:1'), ...steps);
+  const [line] = /java.io.IOException: Connection to 2 was disconnected [a-z ]+ read/.exec(await run('log 3'))!;
+  expect(await run(`explain --line "${line}"`)).toContain('proved on a copy: broker 3 is cut off from broker 2.');
+});
+
 test('a slow follower is no cause where it leads, but the fix ends that fault too', async () => {
   const steps = ['fault slow-follower 3', 'broker kill 2', 'clock advance 15s'];
   const { run, data } = await cluster('', create('pay', `2:3 ${minimum}`), ...steps);
