@@ -40,8 +40,8 @@ export const findingSentences = {
   'its transaction is open': '트랜잭션이 아직 열려 있음',
   'its commit marker is gone, so a later marker has aborted it':
     '커밋 마커가 사라져서 뒤에 기록된 마커가 트랜잭션을 중단 처리함',
-  'acks=1 lost nothing: no follower was behind when broker {0} died. To see a loss, run this before you write: {1}':
-    '브로커 {0}{이/가} 죽을 때 뒤처진 팔로워가 없어서 acks=1인데도 유실이 없었습니다. 유실을 보려면 쓰기 전에 실행하세요: {1}',
+  'acks=1 lost nothing: the ISR had kept up when broker {0} died. To see a loss, run this before you write: {1}':
+    '브로커 {0}{이/가} 죽을 때 ISR 안에는 뒤처진 팔로워가 없어서 acks=1인데도 유실이 없었습니다. 유실을 보려면 쓰기 전에 실행하세요: {1}',
   'Consumers cannot read {1} of {0} that the whole ISR has: the high watermark stands at offset {2}.':
     '{0}의 {1}{은/는} ISR 전체에 있지만 컨슈머가 읽을 수 없습니다. 하이 워터마크가 오프셋 {2}에 멈춰 있습니다.',
   '{0} After a follower has left the ISR, this release moves it only with the next write.':

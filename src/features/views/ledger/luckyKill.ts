@@ -41,7 +41,7 @@ export function whyKillLostNothing(view: StoredCluster, { topicId }: Topic): Phr
   }
   if (lastLucky === undefined) return undefined;
   return [
-    'acks=1 lost nothing: no follower was behind when broker {0} died. To see a loss, run this before you write: {1}',
+    'acks=1 lost nothing: the ISR had kept up when broker {0} died. To see a loss, run this before you write: {1}',
     lastLucky,
     'kafka-lab replication stepwise',
   ];

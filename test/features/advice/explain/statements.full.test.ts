@@ -232,7 +232,7 @@ test('the ledger says why acks=1 lost nothing, and its advice shows a loss', asy
   expect(await onTerminal('ledger')).not.toContain('lost nothing');
   await run('broker kill 1', 'settle');
   expect(await run('ledger')).not.toContain('lost nothing');
-  const advice = /no follower was behind when broker 1 died\. .*: (.*) $/.exec(await onTerminal('ledger'))![1]!;
+  const advice = /the ISR had kept up when broker 1 died\. .*: (.*) $/.exec(await onTerminal('ledger'))![1]!;
   await run(advice, 'produce t b --acks 1', 'broker kill 2', 'settle');
   expect(await onTerminal('ledger')).toMatch(/1 lost: clean election of broker 3(?!.*lost nothing)/);
 });
