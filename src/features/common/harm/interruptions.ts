@@ -21,7 +21,7 @@ export interface Interruption extends Harm {
   isOver: boolean;
   /** The brokers whose processes the cause has ended or frozen. */
   readonly stoppedIds: readonly number[];
-  /** Another broker that was missing in the partition already. */
+  /** Another broker that was missing in the partition already, if the cause would have been harmless without that. */
   readonly missingId: number | undefined;
 }
 
@@ -60,6 +60,8 @@ class FollowedCluster {
   private readonly topicNames = new Map<string, string>();
   private readonly partitions = new Map<string, FollowedPartition>();
   private readonly downIds = new Set<number>();
+  /** Those of `downIds` that have had no controlled shutdown. */
+  private readonly crashedIds = new Set<number>();
   private stoppedIds: number[] = [];
   private hasChanged = false;
 
@@ -95,6 +97,8 @@ class FollowedCluster {
         if (record.process === 'running') this.downIds.delete(record.id);
         else if (!this.downIds.has(record.id)) this.stoppedIds.push(record.id);
         if (record.process !== 'running') this.downIds.add(record.id);
+        if (record.process === 'killed' || record.process === 'paused') this.crashedIds.add(record.id);
+        else this.crashedIds.delete(record.id);
         break;
       case 'ConfigRecord':
         break;
@@ -114,11 +118,11 @@ class FollowedCluster {
     const found: Interruption[] = [];
     for (const partition of partitions) {
       const problem = this.problemOf(partition);
-      const { topic, state, isInterrupted, interruptions } = partition;
+      const { topic, isInterrupted, interruptions } = partition;
       partition.isInterrupted = problem !== undefined;
       if (!problem) for (const each of interruptions.splice(0)) each.isOver = true;
       if (!problem || isInterrupted) continue;
-      const missingId = state.replicas.find((id) => !stoppedIds.includes(id) && !this.inSyncIds(state).includes(id));
+      const missingId = this.missedBroker(partition, stoppedIds);
       const interruption = { ...problem, topic, cause, offset, stoppedIds, missingId, isOver: false };
       interruptions.push(interruption);
       found.push(interruption);
@@ -126,12 +130,25 @@ class FollowedCluster {
     return found;
   }
 
-  private problemOf({ topic, state, firstMinIsr }: FollowedPartition): Pick<Harm, 'kind' | 'what'> | undefined {
+  private missedBroker(partition: FollowedPartition, stoppedIds: readonly number[]): number | undefined {
+    const { state } = partition;
+    const others = state.replicas.filter((id) => !stoppedIds.includes(id));
+    // A leader that has crashed or is frozen stays the leader for a while, also with a full ISR.
+    if (this.crashedIds.has(state.leader) || others.length < this.neededIn(partition)) return undefined;
+    return others.find((id) => !this.inSyncIds(state).includes(id));
+  }
+
+  private neededIn({ topic, state, firstMinIsr }: FollowedPartition): number {
+    return Math.max(firstMinIsr, this.minIsrOf(topic, state));
+  }
+
+  private problemOf(partition: FollowedPartition): Pick<Harm, 'kind' | 'what'> | undefined {
+    const { topic, state } = partition;
     const name = `${topic}-${state.partition}`;
     if (state.leader === noLeader || this.downIds.has(state.leader))
       return { kind: 'no-leader', what: ['{0} had no leader', name] };
     const inSync = this.inSyncIds(state).length;
-    const needed = Math.max(firstMinIsr, this.minIsrOf(topic, state));
+    const needed = this.neededIn(partition);
     if (inSync >= needed) return undefined;
     return {
       kind: 'under-minimum',

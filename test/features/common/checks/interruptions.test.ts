@@ -27,6 +27,7 @@ describe.each(['4.3-kraft', '2.8-zk'])('cluster interruptions on %s', (profile) 
 
   test.each([
     [['broker kill 1'], 'pay-0 had no leader, because of this: kafka-lab broker kill 1'],
+    [['broker stop 3', 'broker kill 1'], 'pay-0 had no leader, because of this: kafka-lab broker kill 1'],
     [['broker stop 2 3'], 'kafka-lab broker stop 2 3 stopped brokers 2, 3 at once'],
     [['broker kill 3', 'broker stop 2'], 'kafka-lab broker stop 2 came too early, because broker 3'],
     [[setMinimum(1), 'broker stop 3', 'broker stop 2', 'broker start 2 3'], 'had 1 of the 2 in-sync replicas'],
