@@ -215,8 +215,7 @@ function clockFacts(view: StoredCluster): Facts {
   const silent = view.nodes().filter((node) => !isRunning(node) && nextExpiryMs(view, node) !== null);
   if (silent.length === 0) return {};
   const leftMs = Math.max(...silent.map((node) => nextExpiryMs(view, node)!)) - view.nowMs;
-  // One more second lets the controller elect the new leaders.
-  const seconds = Math.max(0, Math.ceil(leftMs / 1000)) + 1;
+  const seconds = Math.max(1, Math.ceil(leftMs / 1000));
   return {
     silentBroker: String(silent[0]!.id),
     advanceClock: offering('recovery', suggested`kafka-lab clock advance ${seconds}s`),
