@@ -142,10 +142,11 @@ export function waitForLeader(
     if (!waitOnCopy(session, hasLeader)) return undefined;
     const elected = session.read((view) => {
       const partition = findPartition(view, name)!;
-      const lost = before ? lostSince(view, partition, before) : [];
-      return { leader: partition.leader, atMs: view.nowMs, cause: causeOfLastElection(view, partition), lost };
+      return { leader: partition.leader, atMs: view.nowMs, cause: causeOfLastElection(view, partition) };
     });
-    if (!session.advanceUntil(isLeaderless, lastingMs)) return elected;
+    if (session.advanceUntil(isLeaderless, lastingMs)) continue;
+    // At the election, a follower in the ISR may still have records that the leader lacks. It truncates them now.
+    return { ...elected, lost: before ? session.read((view) => lostSince(view, name, before)) : [] };
   }
   return undefined;
 }

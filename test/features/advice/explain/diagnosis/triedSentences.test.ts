@@ -77,6 +77,13 @@ test('an end without a command names the records that it loses', async () => {
   expect(await run('clock advance 46s', 'ledger orders --summary')).toContain('2 lost');
 });
 
+test('the next leader costs the records that a follower truncates after the election', async () => {
+  const steps = ['fault slow-follower 3', 'produce orders a b --acks 1', 'broker kill 1'];
+  const { run } = await cluster('', create('orders', '1:3:2'), ...steps);
+  expect(await run('explain orders-0')).toContain('You lose 2 records (2 acknowledged)');
+  expect(await run('clock advance 10s', 'ledger orders --summary')).toContain('2 lost');
+});
+
 test('a move of another topic is named if it blocks the automatic preferred election', async () => {
   const topics = [create('orders', '3:2:1'), create('big', '1:2')];
   const { run, plan } = await cluster(
