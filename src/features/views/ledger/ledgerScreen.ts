@@ -41,10 +41,16 @@ export function* recordRows(entries: Iterable<LedgerEntry>, canvas: Canvas): Ite
 
 function* inParts(entries: Iterable<LedgerEntry>): Iterable<readonly LedgerEntry[]> {
   let part: LedgerEntry[] = [];
-  for (const entry of entries) {
-    if (part.push(entry) < alignedCount) continue;
+  try {
+    for (const entry of entries) {
+      if (part.push(entry) < alignedCount) continue;
+      yield part;
+      part = [];
+    }
+  } catch (error) {
+    // The records before a damaged one can still be read.
     yield part;
-    part = [];
+    throw error;
   }
   if (part.length > 0) yield part;
 }
