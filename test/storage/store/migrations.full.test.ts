@@ -14,7 +14,7 @@ import { failed } from '../../uncheckedFailures';
 /**
  * Cluster files of earlier schema versions, as [version, name]. facts/NAME.db.gz is the file. facts/NAME.txt has
  * commands with their output, and facts/makeVersion*.sh created both. The sentences of `kafka-lab` may improve, so
- * its commands have JSON. That of the files before `18-1.13.0` is from 1.13.0, which printed the values of their releases.
+ * its commands have JSON. Up to `18-1.13.0` that JSON is from 1.13.0, which showed the values of the earlier releases.
  */
 const oldFiles = [
   [1, 'version1.kraft'],

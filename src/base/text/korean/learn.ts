@@ -45,7 +45,8 @@ export const learnSentences = {
   'See what you can do now, and what you have missed': '지금까지 배운 것과 놓친 것 보기',
   'Read the guide for real clusters': '실제 클러스터 작업 안내 읽기',
   'show what you can do now, and what you have missed': '지금까지 배운 것과 놓친 것 보기',
-  'show the guide for real clusters; a pipe gets Markdown': '실제 클러스터 작업 안내 보기. 파이프에는 Markdown으로 출력',
+  'show the guide for real clusters; a pipe gets Markdown':
+    '실제 클러스터 작업 안내 보기. 파이프에는 Markdown으로 출력',
   'You are at the end of the core path, but you skipped labs.': '핵심 과정이 끝났지만 건너뛴 실습이 있습니다.',
   'You can now:': '이제 할 수 있는 일:',
   'read the leaders and ISRs of a topic, and write and read its records':

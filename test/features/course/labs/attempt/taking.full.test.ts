@@ -13,7 +13,9 @@ afterEach(() => sandbox.remove());
 describe('a lab', () => {
   test('stays done in the list when it begins again', () => {
     runAll(...toEnd, 'kafka-lab lab check');
-    expect(runAll('kafka-lab lab start 1')).toMatch(/^You have finished this lab. It begins again. Your best result stays.\n/);
+    expect(runAll('kafka-lab lab start 1')).toMatch(
+      /^You have finished this lab. It begins again. Your best result stays.\n/,
+    );
     expect(jsonOf('kafka-lab lab list')[0]).toMatchObject({ state: 'done', active: true });
     expect(runAll('kafka-lab lab list')).toContain('Go on: kafka-lab lab\n');
     expect(runAll(create, 'kafka-lab lab next')).toContain('Answer: kafka-lab lab answer ...');

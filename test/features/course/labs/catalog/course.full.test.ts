@@ -216,7 +216,8 @@ test('lab report names the learners for each answer, in whichever language they 
   play(`${start} --lang ko`, 'lab answer 1', 'lab hand-in --name lee');
   play(`${start} --lang en`, 'lab answer 2', 'lab hand-in --name park');
   expect(play('lab report . --by question')).toContain(
-    'Right answer: It stops\n  right (1 of 3 learners)\n      park\n  wrong (2 of 3 learners): It sleeps\n      kim, lee\n',
+    'Right answer: It stops\n  right (1 of 3 learners)\n      park\n' +
+      '  wrong (2 of 3 learners): It sleeps\n      kim, lee\n',
   );
   expect(jsonOf('lab report . --by question')[1].answers).toEqual([
     { answer: null, result: 'unanswered', names: ['kim', 'lee', 'park'] },
