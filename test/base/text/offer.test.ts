@@ -34,8 +34,8 @@ const withoutWarnings = [
   // Names of actions, which nobody reads
   'features/common/command/arguments/restartCall.ts',
   'features/course/labs/verdict/matchRuns.ts',
-  // The next line marks it, unless the wait elects no leader.
-  'features/views/changes/pending.ts: const advance',
+  // `waitWarning` tries this wait on a copy.
+  'features/views/changes/pending.ts: const command',
   // The pages of status and explain
   'features/views/status/draw.ts',
   'features/views/status/summary.ts',
