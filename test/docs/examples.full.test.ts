@@ -16,14 +16,11 @@ const guide = namesIn(join(projectFolder, 'docs/guide'))
 const otherLanguages = {
   'docs/guide/install.md': 'sh', // readme.full.test.ts
   'docs/guide/follow-a-course.md': 'sh', // test/process/kafkaHome.full.test.ts
-  'docs/guide/learn.md': 'sh', // test/features/course/learn/wholeCourse.full.test.ts, also for the next three
-  'docs/guide/labs.md': 'sh',
-  'docs/guide/practice.md': 'sh',
+  'docs/guide/learn.md': 'sh', // test/features/course/learn/wholeCourse.full.test.ts, also for the next one
   'docs/guide/trainers.md': 'sh',
   'docs/guide/trainers.ko.md': 'sh', // test/cli/koreanTerminal.full.test.ts
   'docs/guide/real-cluster.md': 'sh', // realCluster.full.test.ts
   'docs/guide/real-cluster.ko.md': 'sh', // the same commands
-  'docs/guide/docker.md': 'sh', // this file
   'docs/guide/testing.md': 'bash', // this file
   'docs/guide/testing.ko.md': 'bash', // the same code
   'docs/guide/scripts.md': 'sh', // shellTests.test.ts
@@ -51,8 +48,8 @@ test('each example of docs/guide/losing-records.md works alone', () => {
   }
 });
 
-test('the docker lines of docs/guide/docker.md reach the simulated container', () => {
-  const { text } = tokensOf('docs/guide/docker.md').find(({ lang }) => lang === 'sh');
+test('the docker lines of docs/guide/follow-a-course.md reach the simulated container', () => {
+  const { text } = tokensOf('docs/guide/follow-a-course.md').findLast(({ lang }) => lang === 'sh');
   // An exported function hides this computer's docker, in case the simulated one is missing.
   const answer = sandbox.shell(`docker() { return 1; }; export -f docker\n${text}`);
   expect(answer).toMatchObject({ stderr: '', exitCode: 0 });

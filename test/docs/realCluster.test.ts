@@ -7,7 +7,7 @@ import { spawnSync } from '../childProcess.mjs';
 import { hasGnuShell, hasShellcheck, hasZsh } from '../machine';
 import { projectFolder, Sandbox } from '../process/sandbox';
 import { tokensOf } from './pageExamples';
-import { blocksOf, namedBlocks, page, referencePage } from './realClusterPage';
+import { blocksOf, namedBlocks, page } from './realClusterPage';
 
 const inKorean = (path) => path.replace('.md', '.ko.md');
 const labsFolder = join(projectFolder, 'fixtures/labs');
@@ -30,8 +30,8 @@ function commandsInLab(text) {
 const missingIn = (path, commands) =>
   commands.filter((command) => !commandsInTable(path).some((row) => `${command} `.startsWith(`${row} `)));
 
-test('the Korean pages have the same commands', () => {
-  for (const path of [page, referencePage]) expect(blocksOf(inKorean(path))).toEqual(blocksOf(path));
+test('the Korean page has the same commands', () => {
+  expect(blocksOf(inKorean(page))).toEqual(blocksOf(page));
   expect(commandsInTable(inKorean(page))).toEqual(commandsInTable(page));
 });
 

@@ -1,14 +1,13 @@
-// Follows docs/guide/real-cluster.md and its reference, with their own commands, on a simulated or a real cluster.
+// Follows docs/guide/real-cluster.md with its own commands, on a simulated or a real cluster.
 import { expect } from 'vitest';
 import { tokensOf } from './pageExamples';
 
 export const page = 'docs/guide/real-cluster.md';
-export const referencePage = 'docs/reference/real-cluster.md';
 
 export const blocksOf = (path: string): string[] =>
   tokensOf(path).flatMap((token) => (token.type === 'code' ? token.text : []));
 
-/** A name for each block of the two pages, from top to bottom. The tests replace the blocks with example values. */
+/** A name for each block of the page, from top to bottom. The tests replace the blocks with example values. */
 const blockNames = [
   ...['exampleServers', 'functions'],
   ...['listNodes', 'exampleFiles', 'findProcess', 'checkFile', 'hasData', 'useSystemd', 'useSignal'],
@@ -21,7 +20,7 @@ const blockNames = [
 ];
 
 export function namedBlocks(): Record<string, string> {
-  const blocks = [page, referencePage].flatMap(blocksOf);
+  const blocks = blocksOf(page);
   expect(blocks).toHaveLength(blockNames.length);
   return Object.fromEntries(blockNames.map((name, index) => [name, blocks[index]!]));
 }

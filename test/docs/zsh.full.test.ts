@@ -83,11 +83,14 @@ function commandsInMarkdown(text: string): readonly string[] {
   return commands;
 }
 
+/** The lines of this section of the guide for the installation are not meant for zsh. */
+const windowsShells = /^### PowerShell, cmd and Git Bash$.*?(?=^#)/ms;
+
 function textsIn(folder: string, ending: string): readonly string[] {
   const names = readdirSync(join(projectFolder, folder), { recursive: folder !== '.', encoding: 'utf8' });
   return names
-    .filter((name) => name.endsWith(ending) && !name.endsWith('windows.md'))
-    .map((name) => readFileSync(join(projectFolder, folder, name), 'utf8'));
+    .filter((name) => name.endsWith(ending))
+    .map((name) => readFileSync(join(projectFolder, folder, name), 'utf8').replace(windowsShells, ''));
 }
 
 const stringsIn = (value: unknown): readonly string[] =>

@@ -4,7 +4,7 @@ import type { ConsoleEntry } from '../../labs/format/lab';
 /** Settings by name, as in a properties file. */
 export type Settings = Readonly<Record<string, string>>;
 
-/** The front matter of a drill. docs/reference/drill-format.md explains the fields. */
+/** The front matter of a drill. docs/reference/drills.md explains the fields. */
 export interface DrillFront {
   readonly id: string;
   /** The name of the right diagnosis. If undefined, it is the id. */
