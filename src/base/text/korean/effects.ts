@@ -118,6 +118,8 @@ export const effectSentences = {
   'The clock now stands still between commands.': '이제 명령과 명령 사이에는 시계가 멈춥니다.',
   'The clock now stands still, and sleep in a script moves it.': '이제 시계가 멈추고, 스크립트의 sleep으로 움직입니다.',
   'The clock moved by {0}. Nothing else has changed.': '클러스터 시간이 {0} 지났습니다. 그 밖에는 바뀐 것이 없습니다.',
+  'The clock went back by {0}. Nothing else has changed.':
+    '클러스터 시간을 {0} 되돌렸습니다. 그 밖에는 바뀐 것이 없습니다.',
   'Nothing has changed.': '바뀐 것이 없습니다.',
   'More has changed: {0}': '나머지 변화 보기: {0}',
   "KAFKA_LAB_REPORT must be always or never, not '{0}'. It is ignored.":

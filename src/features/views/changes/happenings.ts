@@ -60,19 +60,19 @@ export function clockFindings(before: ClusterState, after: ClusterState, isAlone
   if (after.clockMode !== before.clockMode) return [{ text: [clockSentences[after.clockMode]] }];
   const movedMs = after.nowMs - before.nowMs;
   const hasSameHistory = after.lastRecord === before.lastRecord;
-  // A live clock moves a little while the command runs.
-  const hasMoved = movedMs >= (after.clockMode === 'live' ? 1000 : 1);
-  if (isAlone && hasSameHistory)
-    return [
-      {
-        text: hasMoved
-          ? ['The clock moved by {0}. Nothing else has changed.', durationPhrase(movedMs)]
-          : ['Nothing has changed.'],
-      },
-    ];
+  if (isAlone && hasSameHistory) return [{ text: onlyClockText(movedMs, after.clockMode) }];
   // A broker's start or stop takes some seconds, which the user has not asked for.
   const hasSameProcesses = processesOf(before) === processesOf(after);
   return movedMs >= minToldTimeMs && hasSameProcesses
     ? [{ text: ['The clock moved by {0}.', durationPhrase(movedMs)], tone: 'faint' }]
     : [];
+}
+
+/** @param movedMs negative after `undo` */
+function onlyClockText(movedMs: number, clockMode: ClockMode): Phrase {
+  // A live clock moves a little while the command runs.
+  if (Math.abs(movedMs) < (clockMode === 'live' ? 1000 : 1)) return ['Nothing has changed.'];
+  return movedMs > 0
+    ? ['The clock moved by {0}. Nothing else has changed.', durationPhrase(movedMs)]
+    : ['The clock went back by {0}. Nothing else has changed.', durationPhrase(-movedMs)];
 }
