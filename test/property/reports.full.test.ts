@@ -1,138 +1,105 @@
-import { cpSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
-import { profiles } from '../../src/base/profiles/profiles';
-import { terminalFolder } from '../features/advice/explain/terminalFolder';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { isLong } from '../long';
-import { type Facts, faultsOf } from './reports/judge';
+import { fixedPlays, play } from './sentences/fixedPlays';
+import { Court, type Scene } from './sentences/judge';
+import { outputs } from './sentences/outputs';
+import { type Play, scenesOf } from './sentences/play';
+import { randomPlays } from './sentences/randomPlays';
 
-const servers = '--bootstrap-server localhost:9092,localhost:9093,localhost:9094';
-const on = (...verbs: string[]) =>
-  fc
-    .tuple(fc.constantFrom(...verbs), fc.constantFrom('1', '2', '3', '1', '2', '3', '1 2'))
-    .map((words) => words.join(' '));
-const step = fc.oneof(
-  { weight: 3, arbitrary: fc.constantFrom('a x --acks all', 'a y z --acks 1', 'b x').map((rest) => `produce ${rest}`) },
-  { weight: 5, arbitrary: on('broker stop', 'broker stop', 'broker kill', 'fault pause', 'fault power-off') },
-  { weight: 2, arbitrary: on('fault slow-follower', 'fault lose-disk', 'fault cut', 'fault fill-disk') },
-  { weight: 6, arbitrary: on('broker start', 'broker start', 'broker start', 'fault resume', 'broker restart') },
-  { weight: 5, arbitrary: fc.constantFrom('1s', '10s', '20s', '1m', '6m').map((time) => `clock advance ${time}`) },
-  { weight: 4, arbitrary: fc.constantFrom('fault clear', 'undo', 'undo', 'redo', 'settle', 'broker start --all') },
-  { weight: 1, arbitrary: fc.constantFrom('controller kill 101', 'zookeeper stop', 'zookeeper start') },
-  { weight: 1, arbitrary: fc.constantFrom('broker kill 2 --after 5s', 'replication catch-up 30s') },
-);
-const plays = fc.record({
-  profile: fc.constantFrom(...Object.keys(profiles)),
-  partitions: fc.constantFrom(1, 1, 2, 7),
-  config: fc.constantFrom('min.insync.replicas=2', 'unclean.leader.election.enable=true'),
-  steps: fc.array(step, { minLength: 12, maxLength: 20 }),
-});
+// Otherwise a play with a live clock would depend on the speed of the computer.
+beforeEach(() => void vi.spyOn(Date, 'now').mockReturnValue(Date.UTC(2026, 5, 1)));
+afterEach(() => void vi.restoreAllMocks());
 
-/** What `--describe`, the ledger and `status` say. They run on a copy, because a client may move the clock. */
-async function factsOf({ folder }, copy, profile): Promise<Facts & { isDescribed: boolean }> {
-  rmSync(join(copy.folder, '.kafka-lab'), { recursive: true, force: true });
-  cpSync(join(folder, '.kafka-lab'), join(copy.folder, '.kafka-lab'), { recursive: true });
-  const status = await copy.data('kafka-lab status');
-  const ledger = (await copy.succeed('kafka-lab ledger --summary', { isTerminal: false })).out;
-  const isGone = (id) =>
-    status.brokers.some((each) => each.id === id && (each.process !== 'running' || each.state === 'joining'));
-  const partitions = status.partitions
-    .map(({ topic, partition, leader: listedLeader, offline, replicas, isr, minIsr }) => {
-      const leader = offline && isGone(listedLeader) ? null : listedLeader;
-      const needed = profiles[profile].strictMinIsr ? Math.min(minIsr, replicas.length) : minIsr;
-      return { name: `${topic}-${partition}`, leader, replicas, isr: isr.toSorted(), minIsr: needed };
-    })
-    .sort((one, other) => one.name.localeCompare(other.name));
-  const nodes = [...status.brokers, ...status.controllers].map(({ id, process, state, address }) => ({
-    id,
-    process,
-    state,
-    address,
-  }));
-  // A broker behind a cut link or without a controller has old metadata.
-  const broker = nodes.find(({ state }) => state === 'alive');
-  const isDescribed =
-    Boolean(broker) && status.controller.available && !status.faults.some(({ kind }) => kind === 'cut');
-  if (isDescribed && !nodes.some(({ state }) => state === 'silent')) {
-    const { out } = await copy.succeed(`kafka-topics --bootstrap-server ${broker!.address} --describe`, {
-      isTerminal: false,
-    });
-    for (const each of partitions) {
-      const [topic, number] = each.name.split('-');
-      const [, leader, isr] = new RegExp(
-        `Topic: ${topic}\tPartition: ${number}\tLeader: (\\w+)\t.*?Isr: ([\\d,]*)`,
-      ).exec(out)!;
-      each.leader = leader === 'none' ? null : Number(leader);
-      each.isr = (isr!.match(/\d+/g) ?? []).map(Number).sort();
+async function scenesIn(played: Play): Promise<Scene[]> {
+  const scenes: Scene[] = [];
+  for await (const scene of scenesOf(played)) scenes.push(scene);
+  return scenes;
+}
+
+const reportFaults = (scene: Scene) => outputs.report.faultsOf(new Court(outputs.report), scene);
+const withRows = (scene: Scene, ...rows: string[]): Scene => ({ ...scene, rows });
+
+async function expectTrueSentences(played: Play, courts: readonly Court[]): Promise<void> {
+  for await (const scene of scenesOf(played))
+    for (const court of courts) {
+      const story = [played.profile, ...scene.typed.map(({ command }) => command), ...scene.rows].join('\n');
+      expect(await court.output.faultsOf(court, scene), story).toEqual([]);
     }
-  }
-  const lost = [...ledger.matchAll(/acknowledged, (\d+) lost/g)].reduce((sum, [, count]) => sum + Number(count), 0);
-  return { partitions, nodes, lost, isDescribed };
 }
 
-/** Plays the steps on a terminal and into a pipe. Returns each report with the facts around it. */
-async function play({ profile, partitions, config, steps }) {
-  const [terminal, pipe, copy] = [terminalFolder(), terminalFolder(), terminalFolder()];
-  for (const each of [terminal, pipe])
-    for (const line of [
-      `kafka-lab init --seed 7 --quiet --profile ${profile}`,
-      `kafka-topics ${servers} --create --topic a --partitions ${partitions} --replication-factor 3 --config ${config}`,
-      `kafka-topics ${servers} --create --topic b --replica-assignment 2:3`,
-    ])
-      await each.succeed(line, { isTerminal: false });
-  const reports = [];
-  let before = await factsOf(terminal, copy, profile);
-  for (const words of steps) {
-    const piped = await pipe.run(`kafka-lab ${words}`, { isTerminal: false });
-    const shown = await terminal.run(`kafka-lab ${words}`, {
-      showsOutput: true,
-      variables: { NO_COLOR: '1', KAFKA_LAB_REPORT: '' },
-    });
-    expect(shown.exitCode, `${words}\n${shown.err}`).toBe(piped.exitCode);
-    const after = await factsOf(terminal, copy, profile);
-    const ownRows = new Set(piped.err.split('\n'));
-    const rows = shown.err.split('\n').filter((row) => !ownRows.has(row) && !row.startsWith('kafka-lab: '));
-    reports.push({ words, rows, before, after });
-    before = after;
-  }
-  const events = ({ succeed }) => succeed('kafka-lab events --format json', { isTerminal: false });
-  expect((await events(terminal)).out, 'the report has changed the cluster').toBe((await events(pipe)).out);
-  return reports;
-}
+const newCourts = () => Object.values(outputs).map((output) => new Court(output));
 
-test('the judge finds a false sentence, and a loss that is not told', async () => {
-  const steps = ['broker stop 3', 'produce a x', 'broker stop 1 2', 'broker start 3'];
-  const [stop, , , start] = await play({
-    profile: '2.8-zk',
-    partitions: 1,
-    config: 'unclean.leader.election.enable=true',
-    steps,
+describe('the judges find known faults of the report', () => {
+  test('a wrong number, an unknown sentence, and a loss that is not told', async () => {
+    const [stop, , , start] = await scenesIn(
+      play('broker stop 3; produce a x; broker stop 1 2; broker start 3', {
+        profile: '2.8-zk',
+        config: 'unclean.leader.election.enable=true',
+      }),
+    );
+    expect([await reportFaults(stop!), await reportFaults(start!)]).toEqual([[], []]);
+    expect(await reportFaults(withRows(stop!, 'a-0: 1 of 3 replicas is in sync.', 'All is well.'))).toEqual([
+      'false: 1 of 3 replicas is in sync.',
+      'no judge: All is well.',
+    ]);
+    expect(await reportFaults(withRows(start!, ...start!.rows.slice(1)))).toEqual([
+      'missing: the loss, as the first line',
+    ]);
   });
-  const faults = ({ rows, before, after }, change = (row) => row) => faultsOf(rows.map(change), before, after);
-  expect([faults(stop), faults(start)]).toEqual([[], []]);
-  expect(faults(stop, (row) => row.replace('2 of 3', '1 of 3'))).toEqual([expect.stringMatching(/^false: a-0/)]);
-  expect(faults({ ...start, rows: start.rows.slice(1) })).toEqual(['missing: the loss, as the first line']);
+
+  test('a stopped broker that leads, and offline partitions that count as under-replicated', async () => {
+    const scenes = await scenesIn(play('broker stop 1 2 3; undo; broker stop 1', { profile: '2.8-zk', partitions: 7 }));
+    const [allStopped, , oneStopped] = scenes;
+    const leads = withRows(allStopped!, ...allStopped!.rows, 'b-0: broker 3 leads now.');
+    expect(await reportFaults(leads)).toEqual(['false: broker 3 leads now.']);
+    const tooMany = oneStopped!.rows.map((row) => row.replace('7 of 8', '8 of 8'));
+    expect(await reportFaults(withRows(oneStopped!, ...tooMany))).toEqual([
+      'false: Under-replicated: 8 of 8 partitions.',
+    ]);
+  });
+
+  test('a warning before a harmless wait, none before a harmful one, and a wait that is too long', async () => {
+    const steps = 'fault slow-follower 3; produce b x --acks 1; broker kill 2';
+    const [, harmless, harmful] = await scenesIn(play(steps, { profile: '2.8-zk' }));
+    const warning = 'Careful, waiting loses 1 acknowledged record of b-0. First see: kafka-lab explain b-0';
+    expect(await reportFaults(withRows(harmless!, ...harmless!.rows, warning))).toContain(`false: ${warning}`);
+    const unwarned = harmful!.rows.filter((row) => !/Careful|First see/.test(row));
+    expect(await reportFaults(withRows(harmful!, ...unwarned))).toEqual(['missing: that the wait loses records']);
+    expect(await reportFaults(withRows(harmful!, ...harmful!.rows.map((row) => row.replace('18s', '20s'))))).toEqual([
+      'false: Let that time pass: kafka-lab clock advance 20s',
+    ]);
+  });
+
+  test('a count of partitions without a leader that lacks one that has just lost it', async () => {
+    const steps = 'broker stop 2; broker stop 3; broker start 2; fault power-off 1 2; broker restart 2';
+    const scene = (await scenesIn(play(steps, { profile: '4.4-kraft', partitions: 2 }))).at(-1)!;
+    expect(scene.rows.join('\n')).toMatch(/^a-1 has no leader.*\nWithout a leader: 3 partitions, such as b-0/m);
+    expect(await reportFaults(scene)).toEqual([]);
+    const tooFew = scene.rows.map((row) => row.replace('3 partitions, such as ', ''));
+    expect(await reportFaults(withRows(scene, ...tooFew))).toEqual(['false: Without a leader: b-0.']);
+  });
+
+  test('"Nothing has changed" after the clock has gone back', async () => {
+    const [, undo] = await scenesIn(play('clock advance 10s; undo'));
+    expect(undo!.rows).toEqual(['The clock went back by 10.0 s. Nothing else has changed.']);
+    expect(await reportFaults(withRows(undo!, 'Nothing has changed.'))).toEqual(['false: Nothing has changed.']);
+  });
 });
 
-test('the count of partitions without a leader includes one that has just lost it', async () => {
-  const steps = ['broker stop 2', 'broker stop 3', 'broker start 2', 'fault power-off 1 2', 'broker restart 2'];
-  const reports = await play({ profile: '4.4-kraft', partitions: 2, config: 'min.insync.replicas=2', steps });
-  const { rows, before, after } = reports.at(-1)!;
-  expect(rows.join('\n')).toMatch(/^a-1 has no leader.*\nWithout a leader: 3 partitions, such as b-0/m);
-  expect(faultsOf(rows, before, after)).toEqual([]);
-  const tooFew = rows.map((row) => row.replace('3 partitions, such as ', ''));
-  expect(faultsOf(tooFew, before, after)).toEqual([expect.stringMatching(/^false: Without/)]);
+test('the fixed plays produce each kind of sentence, and each is true', { timeout: 900_000 }, async () => {
+  const courts = newCourts();
+  for (const each of Object.values(fixedPlays)) await expectTrueSentences(each, courts);
+  const unproduced = courts.flatMap(({ output, decided }) =>
+    Object.keys(output.judges).filter((kind) => !decided.has(kind)),
+  );
+  expect(unproduced, 'Add a play to fixedPlays.ts, or delete the sentence').toEqual([]);
 });
 
-test('each sentence of a report agrees with --describe and the ledger', { timeout: 3_600_000 }, async () => {
-  const judged = new Set<string>();
+test('each sentence after a random command is true', { timeout: 7_200_000 }, async () => {
+  const courts = newCourts();
   await fc.assert(
-    fc.asyncProperty(plays, async (each) => {
-      for (const { words, rows, before, after } of await play(each))
-        expect(faultsOf(rows, before, after, judged), `${words}\n${rows.join('\n')}`).toEqual([]);
-    }),
+    fc.asyncProperty(randomPlays, (each) => expectTrueSentences(each, courts)),
     { numRuns: isLong ? 600 : 30, endOnFailure: true },
   );
-  expect(judged.size).toBeGreaterThanOrEqual(20);
 });
