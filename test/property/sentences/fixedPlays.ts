@@ -39,7 +39,8 @@ export const fixedPlays: Readonly<Record<string, Play>> = {
     { profile: '2.8-zk', config: unclean },
   ),
   'settings and moves': play(
-    `produce a x#; produce b x#; clock advance 1m; ${configure('b', 'retention.ms=1000')}; ${configure('b', 'max.message.bytes=10')}
+    `produce a x#; produce b x#; clock advance 1m; ${configure('b', 'retention.ms=1000')}
+    ${configure('b', 'max.message.bytes=10')}
     ${reassign('move-b.json')}; ${reassign('move-a.json')}`,
     { partitions: 7 },
   ),
