@@ -26,7 +26,11 @@ describe('kafka-lab --help', () => {
   test('is what a command without its subcommand prints as an error', () => {
     const text = where.run('kafka-lab help broker').stdout;
     expect(where.run('kafka-lab broker')).toEqual({ stdout: '', stderr: text, exitCode: 2 });
-    expect(where.run('kafka-lab')).toEqual({ stdout: '', stderr: expect.stringContaining('--help'), exitCode: 2 });
+    expect(where.run('kafka-lab')).toEqual({
+      stdout: '',
+      stderr: expect.stringContaining('kafka-lab help --all'),
+      exitCode: 2,
+    });
   });
 
   test('begins with the commands for newcomers', () => {

@@ -80,9 +80,9 @@ describe('a new leader before its followers have fetched', () => {
     expect(fetch(2, { fetchOffset: 1 })).toMatchObject({
       errorCode: 'NONE',
       highWatermark: 1,
-      records: Buffer.from([]),
+      records: new Uint8Array(),
     });
-    expect(fetch(2, { fetchOffset: 2 })).toMatchObject({ errorCode: 'NONE', records: Buffer.from([]) });
+    expect(fetch(2, { fetchOffset: 2 })).toMatchObject({ errorCode: 'NONE', records: new Uint8Array() });
     expect(fetch(2, { fetchOffset: 3 })).toMatchObject({ errorCode: 'OFFSET_OUT_OF_RANGE', highWatermark: -1 });
   });
 

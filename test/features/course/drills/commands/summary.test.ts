@@ -21,7 +21,7 @@ test.each(['en', 'ko'])('the summary of every drill has each repair, on pages of
   for (const file of catalog.files) {
     const withSecond = file.drill.second.map((second) => scenarioOf(catalog, file, 1, 3, { second }));
     for (const scenario of [scenarioOf(catalog, file, 1, 1), ...withSecond]) {
-      const printer = await DrillPrinter.create({ columns: 80 }, language);
+      const printer = await DrillPrinter.create({ columns: 80, streams: { isTerminal: () => true } }, language);
       const pages = summaryPages(printer, resultOf(scenario), 3);
       for (const page of pages) expect.soft(printer.rowsOf(page), page.join('\n')).toBeLessThan(24);
       const text = pages.flat().join('\n');
