@@ -327,7 +327,7 @@ export async function cli(context: CliContext): Promise<number> {
       const exitCode = fail(error.phrase);
       const hint = typed && error instanceof RefusedOperation && refusedIdsHint(typed, argv, error.acceptedIds);
       if (hint) printHintLine(context.streams, localized(context, hint));
-      warnOfLoss(context, hint ? [error.phrase, hint] : [error.phrase]);
+      await warnOfLoss(context, hint ? [error.phrase, hint] : [error.phrase]);
       return exitCode;
     }
     if (error instanceof CliUsageError) return failUsage(error.problem);

@@ -133,8 +133,15 @@ export function offering(offer: Change, text: Phrase): Message {
   return Object.assign(message, { offer });
 }
 
+/** The phrases that `offering` has marked, among these and their values. */
+export function offersIn(phrases: readonly (MessageWithOffer | string | number)[]): readonly MessageWithOffer[] {
+  return phrases.flatMap((each) =>
+    typeof each === 'object' ? [...(each.offer ? [each] : []), ...offersIn(each)] : [],
+  );
+}
+
 /** The change that these phrases or their values offer. An outage comes first, because it can lose more. */
-export function offeredChange(phrases: readonly (MessageWithOffer | string | number)[]): Change | undefined {
-  const offers = phrases.flatMap((each) => (typeof each === 'object' ? [each.offer, offeredChange(each)] : []));
-  return (['outage', 'recovery'] as const).find((change) => offers.includes(change));
+export function offeredChange(phrases: readonly (Message | string | number)[]): Change | undefined {
+  const offers = offersIn(phrases);
+  return (['outage', 'recovery'] as const).find((change) => offers.some(({ offer }) => offer === change));
 }

@@ -3,8 +3,8 @@ import { requiredIsrSize } from '../log/replication';
 import { noLeader, type Topic } from '../model/cluster';
 import type { PartitionTexts } from '../model/clusterState';
 import { hasStaleMetadata, partitionsKnownTo } from '../model/linkedNodes';
+import { isUnderReplicated } from '../model/partitionHealth';
 import type { ClusterView } from '../model/turn';
-import { isUnderReplicated } from '../model/underReplication';
 
 /** The counts that a broker reports for its partitions (kafka.server.ReplicaManager). */
 export interface BrokerPartitions {

@@ -17,3 +17,14 @@ export function addedLosses(before: LossesByEpoch, after: LossesByEpoch): Readon
   }
   return counts;
 }
+
+/** The records that are lost in at least one of two states. */
+export function highestLosses(one: LossesByEpoch, other: LossesByEpoch): LossesByEpoch {
+  const losses = new Map(one);
+  for (const [partition, byEpoch] of other) {
+    const counts = new Map(losses.get(partition));
+    for (const [epoch, count] of byEpoch) counts.set(epoch, Math.max(count, counts.get(epoch) ?? 0));
+    losses.set(partition, counts);
+  }
+  return losses;
+}

@@ -34,8 +34,6 @@ const withoutWarnings = [
   // Names of actions, which nobody reads
   'features/common/command/arguments/restartCall.ts',
   'features/course/labs/verdict/matchRuns.ts',
-  // `waitWarning` tries this wait on a copy.
-  'features/views/changes/pending.ts: const command',
   // The pages of status and explain
   'features/views/status/draw.ts',
   'features/views/status/summary.ts',

@@ -99,11 +99,7 @@ export class Probe {
   /** A cut link or a wrong address can keep clients from a leader that runs. */
   get clientsReachLeader(): boolean {
     const { answers, leader } = this.state();
-    return answers && this.clientsReach(leader);
-  }
-
-  clientsReach(id: number): boolean {
-    return this.read((view) => !new Reachability(view).whyUnreachable('here', view.node(id)!));
+    return answers && this.read((view) => !new Reachability(view).whyUnreachable('here', view.node(leader)!));
   }
 
   state() {

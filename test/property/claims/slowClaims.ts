@@ -40,7 +40,6 @@ export async function judgeRisks({ expect, skip }: Hearing, copy: Probe): Promis
   const { replicas, isr, isMoving, answers } = copy.state();
   if (isMoving || !answers || isr.length < replicas.length)
     return skip('the partition is not healthy after the repair');
-  if (!replicas.every((id) => copy.clientsReach(id))) return skip('a replica keeps a wrong address after the repair');
   const { risks } = await copy.json(`explain ${copy.partition.topic}`);
   const kinds: string[] = risks.filter(({ partitions }) => partitions.includes(copy.name)).map(({ kind }) => kind);
   const racks = new Map(

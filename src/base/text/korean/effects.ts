@@ -96,12 +96,6 @@ export const effectSentences = {
   'Not in the cluster yet: {0}.': '{0}{은/는} 아직 클러스터에 합류하지 않았습니다.',
   'Still catching up: {0}.': '{0}{은/는} 아직 리더를 따라잡는 중입니다.',
   'Still shutting down: {0}.': '{0}{은/는} 아직 종료 중입니다.',
-  'Careful, waiting loses 1 acknowledged record of {0}. First see: {1}':
-    '주의: 그대로 기다리면 {0}에서 성공 응답을 받은 레코드 1개가 유실됩니다. 먼저 확인하세요: {1}',
-  'Careful, waiting loses {2} acknowledged records of {0}. First see: {1}':
-    '주의: 그대로 기다리면 {0}에서 성공 응답을 받은 레코드 {2}개가 유실됩니다. 먼저 확인하세요: {1}',
-  'Not checked: whether waiting loses acknowledged records. First see: {0}':
-    '그대로 기다리면 성공 응답을 받은 레코드가 유실되는지는 검사하지 않았습니다. 먼저 확인하세요: {0}',
   'Let that time pass: {0}': '그때까지 시간 보내기: {0}',
   'Wait for its end: {0}': '끝날 때까지 기다리기: {0}',
   'Wait {0}, or skip that time: {1}': '{0} 기다리거나 건너뛰기: {1}',

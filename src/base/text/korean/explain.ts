@@ -259,6 +259,6 @@ export const explainSentences = {
   '1 other problem': '그 밖의 문제 1개',
   '{0} other problems': '그 밖의 문제 {0}개',
   'the last command': '마지막 명령',
-  'without a name: diagnose up to 20 causes, and print more than fits the screen':
-    '이름 없이 쓸 때: 원인을 20개까지 진단하고, 화면을 넘더라도 모두 출력합니다',
+  'print more than fits the screen. Without a name, also diagnose up to 20 causes':
+    '화면을 넘더라도 모두 출력합니다. 이름 없이 쓰면 원인도 20개까지 진단합니다',
 } as const;

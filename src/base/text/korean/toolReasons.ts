@@ -1,9 +1,13 @@
 /** Why one of Kafka's tools has failed. */
 export const toolReasonSentences = {
   '{0} Use: {1}': '{0} 사용할 주소: {1}',
-  'Careful, that command may lose acknowledged records. First see: {0}':
-    '주의: 이 명령을 실행하면 ack를 받은 레코드가 유실될 수 있습니다. 먼저 확인하세요: {0}',
-  '{0} Its return may lose records.': '{0} 다시 실행하면 레코드가 유실될 수 있습니다.',
+  'Careful, {2} loses {0}. First see: {1}': '주의: {2}{을/를} 실행하면 {0}가 유실됩니다. 먼저 확인하세요: {1}',
+  'Careful, waiting loses {0}. First see: {1}': '주의: 그대로 기다리면 {0}가 유실됩니다. 먼저 확인하세요: {1}',
+  'Not checked: whether that command loses acknowledged records. First see: {0}':
+    '이 명령으로 성공 응답을 받은 레코드가 유실되는지는 검사하지 않았습니다. 먼저 확인하세요: {0}',
+  'that command': '이 명령',
+  '1 acknowledged record of {0}': '{0}에서 성공 응답을 받은 레코드 1개',
+  '{1} acknowledged records of {0}': '{0}에서 성공 응답을 받은 레코드 {1}개',
   '{0} has never started': '{0}{은/는} 한 번도 시작되지 않았습니다',
   '{0} has no leader, because no replica that may be elected is available':
     '{0}에 리더가 없습니다. 선출 대상인 레플리카를 모두 쓸 수 없기 때문입니다',

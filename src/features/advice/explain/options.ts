@@ -5,6 +5,6 @@ export interface ExplainOptions extends FormatOption {
   readonly lang?: string;
   /** The text to explain: a line of --describe output, a log line, or an error message. */
   readonly line?: string;
-  /** Without a name: prints more than fits the screen, and diagnoses more causes. */
+  /** Prints more than fits the screen. Without a name, it also diagnoses more causes. */
   readonly all?: boolean;
 }

@@ -68,6 +68,20 @@ export class ExplainPrinter {
     return silent.rowCount - this.rowCount;
   }
 
+  /** The most detail with which `print` fits the screen. @param cuts what a full screen gives up, in this order */
+  fitting<Detail>(
+    whole: Detail,
+    cuts: readonly Partial<Detail>[],
+    print: (printer: ExplainPrinter, detail: Detail) => void,
+  ): Detail {
+    let detail = whole;
+    for (const cut of cuts) {
+      if (this.rowsOf((silent) => print(silent, detail)) <= this.rowsLeft) break;
+      detail = { ...detail, ...cut };
+    }
+    return detail;
+  }
+
   /** Whether the first line has left the screen when the prompt returns. */
   get hasScrolled(): boolean {
     return scrollsAway(this.context, this.rowCount);

@@ -102,7 +102,7 @@ export async function rehearseRestart(
   else {
     if (safeOrder) for (const line of orderLines(result, canvas)) context.out(line);
     printResult(context, canvas, judgement, restartLines(result, canvas, all));
-    if (result.resumeFirst) warnOfLoss(context, [resumeText(result.resumeFirst)]);
+    if (result.resumeFirst) await warnOfLoss(context, [resumeText(result.resumeFirst)]);
     const { view } = context.open();
     for (const disk of result.startFirst.flatMap((id) => fullDisk(view, view.node(id)!) ?? []))
       printHint(context, ['A start fails now, because {0}.', disk.text]);

@@ -6,6 +6,7 @@ import { catchingUpUntilMs } from '../../../sim/model/catchUp';
 import type { ClusterNode } from '../../../sim/model/cluster';
 import { isStillStarting, roundTripMs } from '../../../sim/model/linkedNodes';
 import { isBroker, servingBrokerIds } from '../../../sim/model/liveness';
+import { healthOf } from '../../../sim/model/partitionHealth';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../sim/model/turn';
 import { clientPhrases, Reachability } from '../../../sim/story/reachability';
@@ -43,8 +44,10 @@ export function surveyPartitions(view: ClusterView, lostIds: readonly number[] =
     for (const { partition, leader, replicas, isr, elr } of view.partitionTexts(topic)) {
       const [replicaIds, isrIds] = [brokerIdList(replicas), brokerIdList(isr)];
       for (const id of replicaIds) (isrIds.includes(id) ? inSyncIds : outOfSyncIds).add(id);
-      const hasEnough = isrIds.length >= requiredIsrSize(view, topic.name, leader, replicaIds.length);
-      const isServed = serving.has(leader) && hasEnough && isrIds.every((id) => serving.has(id));
+      const placement = { leader, replicas: replicaIds, isr: isrIds, addingReplicas: [] };
+      const minIsr = requiredIsrSize(view, topic.name, leader, replicaIds.length);
+      const isServed =
+        isrIds.every((id) => serving.has(id)) && !healthOf(placement, serving.has(leader), minIsr).isUnderMinIsr;
       const takesWrites = hasFault ? confirmsWrites(view, view.partition(topic, partition)!) : isServed;
       if (!takesWrites) refusing.push(`${topic.name}-${partition}`);
       const holders = [...isrIds, ...brokerIdList(elr)];

@@ -34,7 +34,7 @@ export async function assertChecks(
   else {
     const paint = await loadPaint(context.colour);
     for (const verdict of failed) context.out(`${paint.bad('✗')} ${checkResultText(verdict, translate)}`);
-    warnOfLoss(
+    await warnOfLoss(
       context,
       failed.flatMap(({ reasons }) => reasons),
     );

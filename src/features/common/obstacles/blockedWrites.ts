@@ -4,12 +4,13 @@ import { effectiveMinIsr, hasActiveLeader, isFetchingFrom } from '../../../sim/l
 import type { Partition } from '../../../sim/model/cluster';
 import { allowedLagMs } from '../../../sim/model/effectiveConfig';
 import { asKnownToLeader, roundTripMs } from '../../../sim/model/linkedNodes';
+import { healthOf } from '../../../sim/model/partitionHealth';
 import type { ClusterView } from '../../../sim/model/turn';
 
 /** Whether a write with acks=all is confirmed without a change of the ISR. */
 export function confirmsWrites(view: ClusterView, partition: Partition): boolean {
-  const isLargeEnough = partition.isr.length >= effectiveMinIsr(view, partition);
-  return hasActiveLeader(view, partition) && isLargeEnough && hangingFollowers(view, partition).length === 0;
+  const { isUnderMinIsr } = healthOf(partition, hasActiveLeader(view, partition), effectiveMinIsr(view, partition));
+  return !isUnderMinIsr && hangingFollowers(view, partition).length === 0;
 }
 
 /** The header of a batch, and a record without a key and a value. */

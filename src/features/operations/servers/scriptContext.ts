@@ -4,7 +4,7 @@ import { operatorFolderOf } from '../../../storage/locations/operatorFolder';
 import type { CliContext } from '../../common/command/context';
 import { printHintLine } from '../../common/command/hints/hint';
 import { withLabAdvice } from '../../common/command/hints/labAdvice';
-import { withLossWarning } from '../../common/command/hints/lossWarning';
+import { noteUncheckedOffer } from '../../common/command/hints/lossWarning';
 import { localized } from '../../common/command/language';
 
 /** The environment of one of Kafka's start and stop scripts. */
@@ -19,7 +19,9 @@ export interface ScriptContext {
 /** Explains a result. Only a terminal gets the text, so that scripts get exactly what Kafka prints. */
 export function printHint({ cli }: ScriptContext, hint: Message): void {
   // An operator must find the reason in the broker's log.
-  if (operatorFolderOf(cli.path) === undefined) printHintLine(cli.streams, withLossWarning(cli, hint));
+  if (operatorFolderOf(cli.path) !== undefined) return;
+  printHintLine(cli.streams, localized(cli, hint));
+  noteUncheckedOffer(cli, [hint]);
 }
 
 /** Reports something that Kafka would do, but kafka-lab cannot simulate. Returns the exit code. */

@@ -1,6 +1,7 @@
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { addedLosses } from '../../../sim/model/lossesByEpoch';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
+import { placeOf, totalOf } from '../../common/command/cluster/lossCounts';
 import { byPartitionName } from '../../common/command/cluster/partitionKeys';
 import { type Finding, sentences } from './finding';
 import { hasContinued, type LossState } from './states';
@@ -34,13 +35,4 @@ export function lossFindings(view: StoredCluster, before: LossState, after: Loss
   if (restored.size === 0) return [];
   const text: Phrase = ['No longer lost: {0} of {1}.', countPhrase(totalOf(restored), 'record'), placeOf(restored)];
   return [{ text, tone: 'good' }];
-}
-
-export function totalOf(losses: ReadonlyMap<string, number>): number {
-  return [...losses.values()].reduce((sum, count) => sum + count, 0);
-}
-
-export function placeOf(losses: ReadonlyMap<string, number>): Phrase {
-  const [first = ''] = losses.keys();
-  return losses.size === 1 ? first : countPhrase(losses.size, 'partition');
 }

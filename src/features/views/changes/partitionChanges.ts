@@ -2,10 +2,10 @@ import { brokerIdList } from '../../../base/protocol/fields';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { requiredIsrSize } from '../../../sim/log/replication';
 import { noLeader, type Partition } from '../../../sim/model/cluster';
+import { healthOf, type PartitionHealth } from '../../../sim/model/partitionHealth';
 import type { TopicOutline } from '../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../sim/model/topicNames';
 import type { ClusterView } from '../../../sim/model/turn';
-import { isUnderReplicated } from '../../../sim/model/underReplication';
 
 /** A report has a sentence for each of this many changed partitions. It counts more. */
 const maxNamedPartitions = 3;
@@ -25,16 +25,8 @@ export interface TopicState extends TopicOutline {
 type Placement = Pick<Partition, 'leader' | 'replicas' | 'isr' | 'addingReplicas'>;
 
 /** What `kafka-topics --describe` shows of a partition, and what follows from it. */
-export interface PartitionState extends Placement {
+export interface PartitionState extends Placement, PartitionHealth {
   readonly minIsr: number;
-  readonly hasNoLeader: boolean;
-  /** It has a leader, and too few replicas in sync for acks=all. */
-  readonly refusesWrites: boolean;
-  readonly isUnderReplicated: boolean;
-  /** Unlike `isUnderReplicated`, this includes a replica that a move adds, and a last replica that is down. */
-  readonly lacksReplicas: boolean;
-  /** Its first replica is in sync, but another one leads. */
-  readonly awaitsPreferredLeader: boolean;
 }
 
 /** The partitions of one topic that have made the same change, or none. A failover makes thousands of equal ones. */
@@ -116,18 +108,7 @@ export function placementOf(text: string): Placement {
 }
 
 export function partitionState(placement: Placement, minIsr: number): PartitionState {
-  const { leader, replicas, isr } = placement;
-  const hasNoLeader = leader === noLeader;
-  const [preferred = noLeader] = replicas;
-  return {
-    ...placement,
-    minIsr,
-    hasNoLeader,
-    refusesWrites: !hasNoLeader && isr.length < minIsr,
-    isUnderReplicated: isUnderReplicated(placement),
-    lacksReplicas: hasNoLeader || isr.length < replicas.length,
-    awaitsPreferredLeader: !hasNoLeader && leader !== preferred && isr.includes(preferred),
-  };
+  return { ...placement, minIsr, ...healthOf(placement, placement.leader !== noLeader, minIsr) };
 }
 
 const isSameSet = (one: readonly number[], other: readonly number[]): boolean =>
@@ -153,7 +134,7 @@ export function isCounted(groups: readonly PartitionGroup[]): boolean {
   return countOf(groups.filter(hasChanged)) > maxNamedPartitions;
 }
 
-export type Problem = 'hasNoLeader' | 'refusesWrites' | 'isUnderReplicated' | 'lacksReplicas' | 'awaitsPreferredLeader';
+export type Problem = keyof PartitionHealth;
 
 /** The partitions that have a problem now. */
 export function having(groups: readonly PartitionGroup[], problem: Problem): readonly PartitionGroup[] {

@@ -40,12 +40,6 @@ function pendingIn(view: ClusterView): Pending {
   return { alike, scheduled, last: alike.at(-1) ?? scheduled };
 }
 
-/** The time by which the report offers to move the clock. */
-export function offeredWaitMs(view: ClusterView): number | undefined {
-  const { last } = pendingIn(view);
-  return last && waitMsFor(view, last);
-}
-
 /** Whole seconds. Undefined for a throttled follower, whose timer is only its next fetch. */
 function waitMsFor(view: ClusterView, { cause, atMs }: DueEvent): number | undefined {
   if (cause.rule === 'caught-up' && cause.throttled) return undefined;
@@ -85,7 +79,7 @@ function awaitedFinding(view: ClusterView, timers: readonly DueEvent[]): Finding
 
 function waitAdvice(waitMs: number | undefined, clockMode: ClockMode): Phrase {
   if (waitMs === undefined) return ['Wait for its end: {0}', offering('recovery', 'kafka-lab settle')];
-  const command = suggested`kafka-lab clock advance ${waitMs / 1000}s`;
+  const command = offering('recovery', suggested`kafka-lab clock advance ${waitMs / 1000}s`);
   return clockMode === 'live'
     ? ['Wait {0}, or skip that time: {1}', durationPhrase(waitMs), command]
     : ['Let that time pass: {0}', command];

@@ -1,8 +1,6 @@
 import { partitionText } from '../../../base/protocol/topicPartition';
-import { offeredChange, type Phrase } from '../../../base/text/phrase';
+import type { Phrase } from '../../../base/text/phrase';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
-import { partitionAtRisk } from '../../common/command/cluster/lossRisk';
-import { lossWarning } from '../../common/command/hints/lossWarning';
 import { downtimesSince } from './downtimes';
 import { type Drawing, drawings } from './drawings';
 import type { Finding } from './finding';
@@ -23,8 +21,8 @@ interface Difference {
   readonly before: ClusterState;
   readonly after: ClusterState;
   readonly losses: readonly Finding[];
-  /** What the offered wait would lose. */
-  readonly warningOfWait: Phrase | undefined;
+  /** The warning that these findings need, because of the command that they offer. */
+  readonly warningFor: (texts: readonly Phrase[]) => Phrase | undefined;
 }
 
 /** Findings that stay or go together. */
@@ -41,7 +39,7 @@ const listingFinding: Finding = { text: ['List the partitions: {0}', 'kafka-lab 
  * new command gets it too.
  */
 export function reportLines(view: StoredCluster, difference: Difference, canvas: ReportCanvas): readonly string[] {
-  const { before, after, warningOfWait } = difference;
+  const { before, after, warningFor } = difference;
   const hasSamePartitions = before.topics === after.topics;
   const showsLeftovers = before.lastRecord === after.lastRecord || isRepair(before, after);
   // Reading 100,000 partitions takes longer than a command that changes none.
@@ -61,11 +59,12 @@ export function reportLines(view: StoredCluster, difference: Difference, canvas:
   const isAlone = [losses, nodes, events, controller, settings, meanwhile, partitions].flat().length === 0;
   if (isAlone && canvas.followsTool) return [];
   const clock = single(canvas.followsTool ? [] : clockFindings(before, after, isAlone));
-  const waitWarnings: Block = warningOfWait ? [{ text: warningOfWait, tone: 'warning' }] : [];
-  const pending = [[...withWarning(view, pendingFindings(view, after.clockMode)), ...waitWarnings]];
-  const leftovers = (showsLeftovers ? leftoverFindings(view, before, changes.ofUsers) : []).map((each) =>
-    withWarning(view, [each]),
-  );
+  const withWarning = (findings: readonly Finding[]): Block => {
+    const text = warningFor(findings.map((each) => each.text));
+    return text ? [...findings, { text, tone: 'warning' }] : findings;
+  };
+  const pending = [withWarning(pendingFindings(view, after.clockMode))];
+  const leftovers = single(showsLeftovers ? leftoverFindings(view, before, changes.ofUsers) : []).map(withWarning);
   const preferred = single(preferredLeaderFindings(view, changes.ofUsers));
 
   const byImportance = (): readonly Block[] => [
@@ -94,13 +93,6 @@ export function reportLines(view: StoredCluster, difference: Difference, canvas:
   const lines = linesWith(drawn);
   const offersList = isCounted(changes.ofUsers) && partitions.some(isBad) && !hasMore && lines.length < canvas.rows;
   return offersList ? [...lines, ...findingLines(listingFinding, canvas)] : lines;
-}
-
-/** Adds the warning that an offered command needs. */
-function withWarning(view: StoredCluster, findings: readonly Finding[]): Block {
-  const change = offeredChange(findings.map(({ text }) => text));
-  const partition = change && !view.hasNoLogs() ? partitionAtRisk(view, change) : undefined;
-  return partition ? [...findings, { text: lossWarning(partition), tone: 'warning' }] : findings;
 }
 
 /** A narrow window gets more rows, and not fewer facts. */

@@ -18,7 +18,7 @@ import { lossFindings } from './losses';
 import { reportLines } from './report';
 import { findingLines, type ReportCanvas, reportSize } from './reportCanvas';
 import { clusterStateOf, type LossState, lossStateOf } from './states';
-import { doubtfulWait, waitWarning } from './waitWarning';
+import { type WarningFinder, withTriedWarnings } from './triedWarnings';
 
 /** Prints what has changed since it was made. Call it when the command has ended. */
 export type Reporter = (hasSucceeded: boolean) => Promise<void>;
@@ -72,20 +72,20 @@ function stateReporter(
     const context = await command.openContext();
     const canvas = await reportCanvas(context, followsTool);
     // This read runs the timers that are due now. Otherwise the next command would, and would find another cluster.
-    const wait = withOwnSession(streams, (session) => session.read(doubtfulWait));
-    const warningOfWait = wait && (await waitWarning(context, wait));
-    const lines = withOwnSession(streams, (session) =>
-      session.read((view) => {
-        const after = clusterStateOf(session, before);
-        const isRefusal = !hasSucceeded && after.lastRecord === before.lastRecord;
-        if (isRefusal || after.clusterId !== before.clusterId) return [];
-        const hasOtherActed = followsTool && hasOtherCommandActed(view, before, words);
-        const losses = hasOtherActed ? [] : lossFindings(view, before, after);
-        return needsReport({ waitedMs: after.nowMs - before.nowMs, hasOtherActed })
-          ? reportLines(view, { before, after, losses, warningOfWait }, canvas)
-          : losses.flatMap((each) => findingLines(each, canvas));
-      }),
-    );
+    const linesWith = (warningFor: WarningFinder) =>
+      withOwnSession(streams, (session) =>
+        session.read((view) => {
+          const after = clusterStateOf(session, before);
+          const isRefusal = !hasSucceeded && after.lastRecord === before.lastRecord;
+          if (isRefusal || after.clusterId !== before.clusterId) return [];
+          const hasOtherActed = followsTool && hasOtherCommandActed(view, before, words);
+          const losses = hasOtherActed ? [] : lossFindings(view, before, after);
+          return needsReport({ waitedMs: after.nowMs - before.nowMs, hasOtherActed })
+            ? reportLines(view, { before, after, losses, warningFor: (texts) => warningFor(view, texts) }, canvas)
+            : losses.flatMap((each) => findingLines(each, canvas));
+        }),
+      );
+    const lines = await withTriedWarnings(context, linesWith);
     printReport(context, lines ?? []);
   };
 }

@@ -14,9 +14,11 @@ const riskSentences = {
   'no-spare-replica': 'min.insync.replicas needs every replica of {0}. While one of them is down, {1}.',
 } as const;
 
+type LayoutRiskKind = keyof typeof riskSentences;
+
 /** A weakness of the layout that harms nothing until a failure. `--format json` prints these fields. */
 export interface LayoutRisk {
-  readonly kind: keyof typeof riskSentences;
+  readonly kind: LayoutRiskKind | 'unreachable-successor';
   readonly partitions: readonly string[];
   readonly text: Phrase;
 }
@@ -28,7 +30,7 @@ export function layoutRisks(view: ClusterView, partitions: readonly Partition[])
     view,
     brokers.map(({ id }) => id),
   );
-  const hasRisk = (kind: LayoutRisk['kind'], partition: Partition) => {
+  const hasRisk = (kind: LayoutRiskKind, partition: Partition) => {
     const replicas = targetReplicas(partition);
     if (kind === 'shared-rack') return sharesRack(replicas);
     if (kind === 'one-replica') return replicas.length === 1 && brokers.length > 1;
@@ -41,7 +43,7 @@ export function layoutRisks(view: ClusterView, partitions: readonly Partition[])
     [transactionsTopic, ['transactions cannot start']],
   ]);
   const outage = outages.get(partitions[0]?.topic) ?? ['writes with acks=all fail'];
-  return (Object.keys(riskSentences) as LayoutRisk['kind'][]).flatMap((kind): LayoutRisk[] => {
+  return (Object.keys(riskSentences) as LayoutRiskKind[]).flatMap((kind): LayoutRisk[] => {
     const names = partitions.filter((each) => hasRisk(kind, each)).map(partitionText);
     return names.length > 0 ? [{ kind, partitions: names, text: [riskSentences[kind], nameList(names), outage] }] : [];
   });

@@ -4,9 +4,9 @@ import type { PartitionTexts } from '../../../sim/model/clusterState';
 import { minInsyncReplicas } from '../../../sim/model/effectiveConfig';
 import { aliveBrokerIds } from '../../../sim/model/liveness';
 import { emptyLog, type ReplicaLog } from '../../../sim/model/log';
+import { healthOf } from '../../../sim/model/partitionHealth';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../sim/model/topicNames';
-import { isUnderReplicated } from '../../../sim/model/underReplication';
 import { RoleCounter } from './roles';
 import { TopicCache } from './topicCache';
 
@@ -154,7 +154,7 @@ function scanTopic(
   for (const texts of view.partitionTexts(topic)) {
     const minIsr = minIsrByLeader.get(texts.leader) ?? minInsyncReplicas(view, topic.name, texts.leader);
     minIsrByLeader.set(texts.leader, minIsr);
-    const health = healthOf(topic, texts, minIsr, facts);
+    const health = countedFieldsOf(topic, texts, minIsr, facts);
     roles.add(health.leader, health.isr, health.replicas);
     if (scope?.partition !== undefined && scope.partition !== texts.partition) continue;
     counts.add(health);
@@ -199,21 +199,23 @@ class Counts implements PartitionCounts {
 /** The part of the overview that is needed to count a partition. The rest takes longer, and few partitions need it. */
 type Health = Omit<PartitionOverview, 'topic' | 'partition' | 'leaderEpoch' | 'offlineReplicas' | 'elr' | 'logs'>;
 
-function healthOf(topic: Topic, texts: PartitionTexts, minIsr: number, { alive, lost }: ClusterFacts): Health {
+function countedFieldsOf(topic: Topic, texts: PartitionTexts, minIsr: number, { alive, lost }: ClusterFacts): Health {
   const { partition, leader } = texts;
   const replicas = brokerIdList(texts.replicas);
   const isr = brokerIdList(texts.isr);
-  // A dead broker stays the leader until a controller replaces it. Then the partition is offline too.
-  const offline = !alive.has(leader);
+  const health = healthOf(
+    { leader, replicas, isr, addingReplicas: brokerIdList(texts.adding) },
+    alive.has(leader),
+    minIsr,
+  );
   return {
     leader: leader === noLeader ? null : leader,
     replicas,
     isr,
     minIsr,
-    offline,
-    // Like kafka-topics --under-min-isr-partitions, this includes every partition without a leader.
-    underMinIsr: offline || isr.length < minIsr,
-    underReplicated: isUnderReplicated({ replicas, isr, addingReplicas: brokerIdList(texts.adding) }),
+    offline: health.hasNoLeader,
+    underMinIsr: health.isUnderMinIsr,
+    underReplicated: health.isUnderReplicated,
     notPreferred: leader !== replicas[0],
     lostRecords: lost.size === 0 ? 0 : (lost.get(`${topic.key}-${partition}`) ?? 0),
   };

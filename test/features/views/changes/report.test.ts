@@ -375,7 +375,7 @@ describe('the offered wait', () => {
   test('is not checked in a cluster that is too large for a trial', async () => {
     const { piped, show } = await cluster();
     await piped(`kafka-topics ${server} --create --topic big --partitions 5000 --replication-factor 1`, ...behind);
-    expect(await show('broker kill 1')).toContain('Not checked: whether waiting loses acknowledged records.');
+    expect(await show('broker kill 1')).toContain('Not checked: whether that command loses acknowledged records.');
   });
 });
 

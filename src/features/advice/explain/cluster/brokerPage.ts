@@ -17,7 +17,7 @@ import { zooKeeperFailureOf, zooKeeperNotes } from '../../../../sim/story/zooKee
 import { clientPlace } from '../../../../storage/sessions/clientPlace';
 import { partitionAtRisk } from '../../../common/command/cluster/lossRisk';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
-import { lossWarning } from '../../../common/command/hints/lossWarning';
+import { uncheckedNote } from '../../../common/command/hints/lossWarning';
 import { explainCommand, suggested } from '../../../common/command/hints/suggestedCommand';
 import { catchingUpNotes } from '../../../views/status/catchingUp';
 import { translatedAdvice } from '../../../views/status/compose/adviceText';
@@ -103,7 +103,7 @@ export async function explainBroker(context: CliContext, id: number, { format, l
     const untested = isAbsent && hasRepair ? [] : [...faultRepairs(view, broker)];
     for (const line of untested) printer.printText(line);
     const atRisk = partitionAtRisk(view, 'recovery');
-    if (atRisk && untested.length > 0) printer.printText(lossWarning(atRisk));
+    if (atRisk && untested.length > 0) printer.printText(uncheckedNote(atRisk));
     if (advice) printAdvice(printer, advice, price);
     const hasAddressAdvice = advice?.mistakes.some(({ kind }) => kind !== 'replication');
     if (!diagnosis || hasAddressAdvice) return undefined;

@@ -15,7 +15,7 @@ import { priceOfEdits } from '../repairs/editPrice';
 import { clusterNotes } from './clusterNotes';
 import { clusterSymptoms, worstFirst } from './clusterSymptoms';
 import { displacedLeaders, printDisplacedLeaders } from './displacedLeaders';
-import { allDetails, type Detail, fittingDetail, omissionText, printProblems } from './problemList';
+import { allDetails, type Detail, detailCuts, omissionText, printProblems } from './problemList';
 
 const indent = 2;
 /** The groups of partitions that get a diagnosis, without and with `--all`. */
@@ -74,7 +74,7 @@ export async function explainCluster(context: CliContext, { format, lang, all }:
       const omission = omissionText(hiddenFixes, hiddenProblems, last !== undefined && !detail.showsHistory);
       if (omission) page.printText(omission);
     };
-    printPage(printer, all || !hasProblems ? allDetails : fittingDetail(printer, printPage));
+    printPage(printer, all || !hasProblems ? allDetails : printer.fitting(allDetails, detailCuts, printPage));
     printSummary(printer, diagnoses);
   });
 }

@@ -36,7 +36,7 @@ export const allDetails: Detail = {
 };
 
 /** What a full screen gives up, in this order. */
-const cuts: readonly Partial<Detail>[] = [
+export const detailCuts: readonly Partial<Detail>[] = [
   { showsHistory: false },
   { showsPreferredLeaders: false },
   { showsLongFixes: false },
@@ -49,19 +49,6 @@ const cuts: readonly Partial<Detail>[] = [
   { briefCount: 0 },
   { fixCount: 0 },
 ];
-
-/** The most detail with which `print` fits the screen. */
-export function fittingDetail(
-  printer: ExplainPrinter,
-  print: (printer: ExplainPrinter, detail: Detail) => void,
-): Detail {
-  let detail = allDetails;
-  for (const cut of cuts) {
-    if (printer.rowsOf((silent) => print(silent, detail)) <= printer.rowsLeft) break;
-    detail = { ...detail, ...cut };
-  }
-  return detail;
-}
 
 /** Returns the number of fixes that it has left out. */
 export function printProblems(
@@ -98,12 +85,12 @@ export function printProblems(
 const commandFor = ({ subject }: { readonly subject: string }): string =>
   subject ? explainCommand(subject) : 'kafka-lab explain --all';
 
-const provedTexts = ({ causes }: Diagnosis): readonly Phrase[] =>
-  causes.filter(({ isProved }) => isProved).map(({ text }) => text);
+const certainTexts = ({ causes }: Diagnosis): readonly Phrase[] =>
+  causes.filter(({ isProved, isShown }) => isProved || isShown).map(({ text }) => text);
 
 /** A lost quorum is a cause of every other trouble too. The page does not spell it out each time. */
 function causesBeside(first: Diagnosis, diagnosis: Diagnosis): readonly Phrase[] {
-  const [named, own] = [provedTexts(first).map(english), provedTexts(diagnosis)];
+  const [named, own] = [certainTexts(first).map(english), certainTexts(diagnosis)];
   const further = own.filter((text) => !named.includes(english(text)));
   return named.length > 1 && own.length - further.length === named.length ? [['as above'], ...further] : own;
 }
@@ -114,8 +101,8 @@ function briefText(diagnosis: Diagnosis, first: Diagnosis): Phrase {
   const symptom: Phrase = troubles ? ['Also affected: {0}.', troubleList(troubles)] : sentences[0]!;
   const [loss] = waitingLossTexts(outcome);
   const what: Phrase = loss ? ['{0} {1}', symptom, loss] : symptom;
-  const proved = joinPhrases(causesBeside(first, diagnosis));
-  if (proved) return ['{0} Cause: {1}. See: {2}', what, proved, commandFor(diagnosis)];
+  const causes = joinPhrases(causesBeside(first, diagnosis));
+  if (causes) return ['{0} Cause: {1}. See: {2}', what, causes, commandFor(diagnosis)];
   if (endsAtMs) return ['{0} It ends by itself at {1}. See: {2}', what, timeText(endsAtMs), commandFor(diagnosis)];
   return ['{0} See: {1}', what, commandFor(diagnosis)];
 }

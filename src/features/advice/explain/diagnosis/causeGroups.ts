@@ -1,15 +1,21 @@
 import { byRules } from '../../../../base/orderedRules';
 import { groupBy } from '../../../../base/protocol/perTopic';
 import { effectiveMinIsr } from '../../../../sim/log/replication';
-import { noLeader, type Partition } from '../../../../sim/model/cluster';
+import type { Partition } from '../../../../sim/model/cluster';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../sim/model/topicNames';
-import { hangingFollowers, unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
+import { unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
 import { nodeObstacle } from '../../../common/obstacles/nodeObstacles';
 import type { Obstacle } from '../../../common/obstacles/obstacle';
 import { absenceOf, fetchObstacle } from '../../../common/obstacles/replicaObstacles';
-import { leaderCandidates } from '../partition/nextLeader';
-import { asTrouble, rankOf, type Trouble, type TroubledPartition, troubledPartitions } from './troubles';
+import {
+  asTrouble,
+  awaitedBrokers,
+  rankOf,
+  type Trouble,
+  type TroubledPartition,
+  troubledPartitions,
+} from './troubles';
 
 /** Partitions that the same obstacles hold back. */
 export interface CauseGroup {
@@ -62,20 +68,15 @@ function reasonReader(view: StoredCluster): (troubled: TroubledPartition) => rea
     reasonOf(ofNode(id) ?? fetchObstacle(view, partition, id)) ?? `joining ${id}`;
 
   return ({ partition, kind, isReachable }) => {
-    const { leader, replicas, isr } = partition;
+    const { leader, replicas } = partition;
+    const awaited = awaitedBrokers(view, partition, kind);
     const reasons: string[] = [];
     if (kind === 'no-leader') {
-      for (const id of leader === noLeader ? leaderCandidates(partition) : [leader])
+      for (const id of awaited)
         reasons.push(reasonOf(ofNode(id) ?? absenceOf(view, partition, id)) ?? `unelected ${id}`);
     } else {
-      const minIsr = effectiveMinIsr(view, partition);
-      const needsMore = kind !== 'no-writes' || isr.length < minIsr;
-      const awaited = [
-        ...replicas.filter((id) => needsMore && !isr.includes(id)),
-        ...hangingFollowers(view, partition),
-      ];
       reasons.push(...awaited.map((id) => ofReplica(partition, id)));
-      if (replicas.length < minIsr) reasons.push('few-replicas');
+      if (replicas.length < effectiveMinIsr(view, partition)) reasons.push('few-replicas');
       if (unmeetableSizeLimit(view, partition) !== undefined) reasons.push('size-limit');
       if (!isReachable) reasons.push(`unreachable-leader ${leader}`);
     }

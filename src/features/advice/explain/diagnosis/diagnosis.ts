@@ -7,17 +7,21 @@ import { Baseline, conditionOf, type Outcome, outageCount } from '../repairs/out
 import type { Repair } from '../repairs/repair';
 import { leaderRepairs, waitForLeader } from '../repairs/solutions';
 import { fasterRepairs, testedRepairs } from '../repairs/testedRepairs';
+import type { Horizon } from './horizon';
 import { provedCauses } from './provedCauses';
 import type { Suspect } from './suspects';
 import { caseOf, type SymptomCase } from './symptomCase';
 import type { Symptom } from './symptoms';
 import { SymptomTrials } from './symptomTrials';
 import { type RunTrial, withTrials } from './trials';
-import type { Horizon } from './trialWait';
 
 // Something is a cause only if removing it on a copy removes the symptom. A repair is offered only if it works there.
 
-type Cause = Pick<Suspect, 'kind' | 'nodes' | 'text' | 'otherWordings'> & { readonly isProved: boolean };
+type Cause = Pick<Suspect, 'kind' | 'nodes' | 'text' | 'otherWordings'> & {
+  readonly isProved: boolean;
+  /** No trial has proved it, but it keeps away a node for which the symptom waits. */
+  readonly isShown?: true;
+};
 
 /** `--format json` prints these fields. */
 export interface Diagnosis extends Pick<Symptom, 'kind' | 'subject' | 'troubles'>, Horizon {
@@ -82,6 +86,7 @@ function withoutTrials({
   sentences,
   lastsBecause,
   likelySuspects,
+  shownSuspects,
 }: SymptomCase): Diagnosis {
   return {
     kind,
@@ -89,7 +94,7 @@ function withoutTrials({
     sentences,
     ...(troubles && { troubles }),
     ...(lastsBecause.length > 0 && { lastsBecause }),
-    causes: likelySuspects.map(asPossibleCause),
+    causes: unprovedCauses(likelySuspects, shownSuspects),
     repairs: [],
   };
 }
@@ -107,7 +112,7 @@ async function byTrials(runTrial: RunTrial, known: SymptomCase, baseline: Baseli
     endsAtMs,
     ...(outcome && !lasts && { outcome }),
     ...horizon,
-    causes: present.length > 0 ? present.map(asProvedCause) : possible.map(asPossibleCause),
+    causes: present.length > 0 ? present.map(asProvedCause) : unprovedCauses(possible, known.shownSuspects),
     ...(later.length > 0 && { returnsBecause: later.map(({ text }) => text) }),
     repairs: lasts ? await testedRepairs(trials, known, proved) : await fasterRepairs(trials, known, proved, endsAtMs),
   };
@@ -120,4 +125,10 @@ const asProvedCause = ({ kind, nodes, text, otherWordings }: Suspect): Cause => 
   ...(otherWordings && { otherWordings }),
   isProved: true,
 });
-const asPossibleCause = ({ kind, nodes, text }: Suspect): Cause => ({ kind, nodes, text, isProved: false });
+
+function unprovedCauses(suspects: readonly Suspect[], shown: readonly Suspect[]): readonly Cause[] {
+  return suspects.map((suspect) => {
+    const { kind, nodes, text } = suspect;
+    return { kind, nodes, text, isProved: false, ...(shown.includes(suspect) && { isShown: true }) };
+  });
+}

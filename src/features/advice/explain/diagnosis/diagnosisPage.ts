@@ -9,7 +9,7 @@ import { outcomeTexts, repairLossTexts, waitingLossTexts } from '../repairs/outc
 import { planFile } from '../repairs/reassignmentPlans';
 import type { Repair } from '../repairs/repair';
 import type { Diagnosis } from './diagnosis';
-import { horizonText } from './trialWait';
+import { horizonText } from './horizon';
 import { troubleList } from './troubles';
 
 const indent = 2;
@@ -51,8 +51,9 @@ export function printCauses(
 ): void {
   const isAbove = (wording: Phrase): boolean =>
     linesAbove.some((line) => `${english(line)}.`.includes(`${english(wording)}.`));
-  for (const { text, otherWordings = [], isProved } of causes) {
-    if (!isProved) printer.printText(['Possible cause, not proved: {0}.', text], indent);
+  for (const { text, otherWordings = [], isProved, isShown } of causes) {
+    if (isShown) printer.printText(['Cause, as the state shows: {0}.', text], indent);
+    else if (!isProved) printer.printText(['Possible cause, not proved: {0}.', text], indent);
     else if (![text, ...otherWordings].some(isAbove))
       printer.printText(['Cause, proved on a copy: {0}.', text], indent);
   }

@@ -126,6 +126,11 @@ const suspectKinds: ObstacleTable<Suspect['kind'] | 'none'> = {
   throttle: 'throttle',
 };
 
+/** One suspect stands for the throttles of all replicas, so it has no nodes. */
+export function isSuspectOf(obstacle: Obstacle, { kind, nodes }: Suspect): boolean {
+  return suspectKinds[obstacle.kind] === kind && nodes.every((id) => obstacle.nodes.includes(id));
+}
+
 /** At most one suspect. @param partition the return of a node includes its disk with this partition */
 function suspectOf(view: StoredCluster, obstacle: Obstacle | undefined, partition?: Partition): readonly Suspect[] {
   const kind = obstacle ? suspectKinds[obstacle.kind] : 'none';

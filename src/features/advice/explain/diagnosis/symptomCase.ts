@@ -4,12 +4,15 @@ import type { Partition } from '../../../../sim/model/cluster';
 import { knowledgeOf } from '../../../../sim/model/knowledge';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { allowsTrials } from '../../../common/command/cluster/trialLimit';
-import { hangingFollowers } from '../../../common/obstacles/blockedWrites';
+import { nodeObstacle } from '../../../common/obstacles/nodeObstacles';
+import type { Obstacle } from '../../../common/obstacles/obstacle';
+import { absenceOf, replicaObstacle } from '../../../common/obstacles/replicaObstacles';
 import type { Repair } from '../repairs/repair';
-import { repairsBesidesRestoring } from '../repairs/repairs';
+import { downVoters, repairsBesidesRestoring } from '../repairs/repairs';
 import { planSolutions, type SolutionPlan } from '../repairs/solutions';
-import { type Suspect, suspectsFor } from './suspects';
+import { isSuspectOf, type Suspect, suspectsFor } from './suspects';
 import { endlessCopies, type Symptom } from './symptoms';
+import { awaitedBrokers } from './troubles';
 
 /** All that a diagnosis needs from the cluster itself. It is read first, because a trial closes the cluster. */
 export interface SymptomCase {
@@ -23,6 +26,8 @@ export interface SymptomCase {
   readonly likelySuspects: readonly Suspect[];
   /** The possible causes of a symptom that ends by itself: those on the brokers for which the partition waits. */
   readonly awaitedSuspects: readonly Suspect[];
+  /** Those that need no trial: they keep away a node for which the symptom waits. */
+  readonly shownSuspects: readonly Suspect[];
   /** The state of the symptom's partition, if it has one. */
   readonly leadership: 'led' | 'leaderless' | undefined;
   readonly otherRepairs: readonly Repair[];
@@ -53,6 +58,7 @@ export function caseOf(view: StoredCluster, symptom: Symptom): SymptomCase {
     suspects,
     likelySuspects,
     awaitedSuspects: likelySuspects.filter((suspect) => concerns(suspect, awaitedIds)),
+    shownSuspects: shownAmong(view, symptom, likelySuspects, awaitedIds),
     leadership: partition && (hasActiveLeader(view, partition) ? 'led' : 'leaderless'),
     otherRepairs: canTry ? [...repairsBesidesRestoring(view, symptom)] : [],
     solutions: symptom.kind === 'no-leader' && allowsTrials(view) ? planSolutions(view, partition!) : undefined,
@@ -68,14 +74,31 @@ function waitsForFollower(view: StoredCluster, kind: Symptom['kind'], partition:
 
 const concerns = ({ nodes }: Suspect, ids: readonly number[]): boolean => nodes.some((id) => ids.includes(id));
 
+function shownAmong(
+  view: StoredCluster,
+  { partition, broker, kind }: Symptom,
+  suspects: readonly Suspect[],
+  awaitedIds: readonly number[],
+): readonly Suspect[] {
+  const obstacleOf = (id: number): Obstacle | undefined =>
+    partition && id !== partition.leader && hasActiveLeader(view, partition)
+      ? replicaObstacle(view, partition, id)
+      : (nodeObstacle(view, id) ?? absenceOf(view, partition, id));
+  const voterIds = kind === 'no-controller' ? downVoters(view).map(({ id }) => id) : [];
+  const ids = partition || broker !== undefined ? awaitedIds : voterIds;
+  const obstacles = ids.flatMap((id) => obstacleOf(id) ?? []);
+  return suspects.filter((suspect) => obstacles.some((obstacle) => isSuspectOf(obstacle, suspect)));
+}
+
 function nodesOf(
   view: StoredCluster,
-  { partition, broker }: Symptom,
+  { partition, broker, kind }: Symptom,
 ): Record<'involvedIds' | 'awaitedIds', readonly number[]> {
-  const allIds = view.nodes().map(({ id }) => id);
-  if (!partition) return { involvedIds: broker === undefined ? allIds : [broker], awaitedIds: allIds };
-  const { leader, replicas, isr } = partition;
-  if (!hasActiveLeader(view, partition)) return { involvedIds: replicas, awaitedIds: [leader] };
-  const behind = [...replicas.filter((id) => !isr.includes(id)), ...hangingFollowers(view, partition)];
-  return { involvedIds: [leader, ...behind], awaitedIds: behind };
+  if (!partition) {
+    const ids = broker === undefined ? view.nodes().map(({ id }) => id) : [broker];
+    return { involvedIds: ids, awaitedIds: ids };
+  }
+  const awaitedIds = awaitedBrokers(view, partition, kind);
+  const involvedIds = hasActiveLeader(view, partition) ? [partition.leader, ...awaitedIds] : partition.replicas;
+  return { involvedIds, awaitedIds };
 }

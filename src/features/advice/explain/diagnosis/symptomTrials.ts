@@ -1,12 +1,13 @@
 import { findPartition } from '../../../../sim/model/findPartition';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
+import { comeToRest, waitOnCopy } from '../../../common/command/cluster/waitOnCopy';
 import { isReadAfterAcks1 } from '../partition/writes';
 import { type Aftermath, aftermathOf, type Baseline, conditionOf, type Outcome } from '../repairs/outcome';
 import { trialStepsOf } from '../repairs/repairSteps';
+import { type Horizon, horizonOf } from './horizon';
 import type { Suspect } from './suspects';
 import type { SymptomCase } from './symptomCase';
 import type { RunTrial, TrialStep } from './trials';
-import { comeToRest, type Horizon, horizonOf, waitOnCopy } from './trialWait';
 
 /** How a symptom has ended on a copy. */
 export interface SymptomEnd {

@@ -30,7 +30,7 @@ import { retentionOf } from '../partition/retention';
 import { copiedOutsideIsr } from './causes';
 import { failedStarts } from './failedStarts';
 import { unknownReplicaNotes } from './goneBrokers';
-import { isOutage, type Trouble } from './troubles';
+import { isOutage, type Trouble, troubleOf } from './troubles';
 
 /** Something that fails. It names no cause, because only a trial can prove one. */
 export interface Symptom {
@@ -160,8 +160,7 @@ export function partitionSymptom(
   const leaders = new Set<number>();
   const suspicious = partitions.filter((each) => {
     const isNewLeader = !leaders.has(each.leader) && leaders.add(each.leader);
-    if (isNewLeader || unmeetableSizeLimit(view, each) !== undefined) return true;
-    return each.isr.length < each.replicas.length || reassignmentOf(each) || !confirmsWrites(view, each);
+    return isNewLeader || troubleOf(view, each) !== undefined;
   });
   for (const kind of kinds) {
     const partition = suspicious.find((each) => partitionFacts[kind](view, each).length > 0);

@@ -1,14 +1,16 @@
 import { byRules } from '../../../../base/orderedRules';
 import { partitionText } from '../../../../base/protocol/topicPartition';
 import { countPhrase, joinPhrases, type Phrase } from '../../../../base/text/phrase';
-import { hasActiveLeader } from '../../../../sim/log/replication';
-import type { Partition } from '../../../../sim/model/cluster';
+import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
+import { noLeader, type Partition } from '../../../../sim/model/cluster';
+import { hasReplicaOutOfSync } from '../../../../sim/model/partitionHealth';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../sim/model/topicNames';
-import { confirmsWrites, unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
+import { confirmsWrites, hangingFollowers, unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
 import { storesState } from '../../../views/status/internalTopics';
 import { reassignmentOf } from '../../../views/status/reassignments';
 import { unreachableBroker } from '../cluster/broker';
+import { leaderCandidates } from '../partition/nextLeader';
 
 // The worst symptom of every partition, without its sentences. So it is quick enough for the whole cluster.
 
@@ -66,7 +68,20 @@ function troubleWithLeader(view: StoredCluster, partition: Partition, isReachabl
   if (!isReachable || unmeetableSizeLimit(view, partition) !== undefined || !takesWrites(view, partition))
     return 'no-writes';
   if (reassignmentOf(partition)) return 'waiting-move';
-  return partition.replicas.some((id) => !partition.isr.includes(id)) ? 'small-isr' : undefined;
+  return hasReplicaOutOfSync(partition) ? 'small-isr' : undefined;
+}
+
+/** A partition's worst trouble, if clients reach its leader. */
+export function troubleOf(view: StoredCluster, partition: Partition): TroubleKind | undefined {
+  return hasActiveLeader(view, partition) ? troubleWithLeader(view, partition, /* isReachable */ true) : 'no-leader';
+}
+
+/** The brokers for which a partition with this trouble waits. */
+export function awaitedBrokers(view: StoredCluster, partition: Partition, kind: string): readonly number[] {
+  const { leader, replicas, isr } = partition;
+  if (!hasActiveLeader(view, partition)) return leader === noLeader ? leaderCandidates(partition) : [leader];
+  const needsMore = kind !== 'no-writes' || isr.length < effectiveMinIsr(view, partition);
+  return [...replicas.filter((id) => needsMore && !isr.includes(id)), ...hangingFollowers(view, partition)];
 }
 
 export const asTrouble = ({ partition, kind }: TroubledPartition): Trouble => ({

@@ -2,7 +2,6 @@ import { parseProperties } from '../../../../base/jvm/properties';
 import { homeLayouts } from '../../../../base/profiles/homeLayouts';
 import type { Profile, ProfileId } from '../../../../base/profiles/profile';
 import { profiles } from '../../../../base/profiles/profiles';
-import { partitionText } from '../../../../base/protocol/topicPartition';
 import { offering } from '../../../../base/text/phrase';
 import { readTextIfReadable } from '../../../../host/files/wholeText';
 import { fileSystem } from '../../../../host/host';
@@ -78,18 +77,6 @@ export function fittedToLab(facts: Facts, { words }: ToolRun): Facts {
     labHint: 'kafka-lab lab hint',
     silentZooKeeper: zooKeeperReturn && 'ZooKeeper',
     ownStart: replaceByKafkaHome && words[0].endsWith('-server-start') ? ownStart : undefined,
-  };
-}
-
-/** Takes away the commands that may lose records, so that a hint which leads to `explain` is chosen. */
-export function withoutRiskyCommands(facts: Facts, view: StoredCluster | undefined): Facts {
-  const { zooKeeperReturn, advanceClock, ...others } = facts;
-  const partition = view && (zooKeeperReturn ?? advanceClock) && partitionAtRisk(view, 'recovery');
-  if (!partition) return facts;
-  return {
-    ...others,
-    explainZooKeeper: zooKeeperReturn && 'kafka-lab explain',
-    riskyPartition: partitionText(partition),
   };
 }
 

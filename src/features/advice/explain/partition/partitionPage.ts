@@ -13,7 +13,7 @@ import { deletionText } from '../cluster/topicOrigin';
 import type { Explanation } from '../diagnosis/causes';
 import type { Diagnosis } from '../diagnosis/diagnosis';
 import { printCauses, printDiagnoses, printDiagnosis, printRepairs, printSummary } from '../diagnosis/diagnosisPage';
-import { horizonText } from '../diagnosis/trialWait';
+import { horizonText } from '../diagnosis/horizon';
 import type { ExplainPrinter } from '../printer';
 import { electionCause, lossText, type NextLeader } from './newLeader';
 import type { DiskStatus, OfflineStatus, PartitionAnswer, PreferredReplica } from './partition';

@@ -1,6 +1,6 @@
 import { partitionText, type TopicPartition } from '../../../../base/protocol/topicPartition';
 import { hasActiveLeader } from '../../../../sim/log/replication';
-import { addedLosses, type LossesByEpoch } from '../../../../sim/model/lossesByEpoch';
+import { addedLosses, highestLosses, type LossesByEpoch } from '../../../../sim/model/lossesByEpoch';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { type WrongAddress, wrongAddresses } from '../../../../sim/story/reachability';
 import { clientPlace } from '../../../../storage/sessions/clientPlace';
@@ -37,12 +37,7 @@ export function damageIn(view: StoredCluster): Damage {
 
 /** The damage that a cluster has now, or gets without any command. */
 export function unavoidableDamage(now: Damage, afterWaiting: Damage): Damage {
-  const lostRecords = new Map(now.lostRecords);
-  for (const [name, byEpoch] of afterWaiting.lostRecords) {
-    const counts = new Map(lostRecords.get(name));
-    for (const [epoch, count] of byEpoch) counts.set(epoch, Math.max(count, counts.get(epoch) ?? 0));
-    lostRecords.set(name, counts);
-  }
+  const lostRecords = highestLosses(now.lostRecords, afterWaiting.lostRecords);
   return { ...now, lostRecords, offline: new Set([...now.offline, ...afterWaiting.offline]) };
 }
 

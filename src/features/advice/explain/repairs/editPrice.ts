@@ -5,6 +5,7 @@ import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { createContainers, keepsMetadata, startContainers } from '../../../../sim/operations/containers';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { allowsTrials } from '../../../common/command/cluster/trialLimit';
+import { comeToRest } from '../../../common/command/cluster/waitOnCopy';
 import type { CliContext } from '../../../common/command/context';
 import type { ComposeAdvice } from '../../../views/status/compose/advice';
 import {
@@ -16,7 +17,6 @@ import {
 } from '../../../views/status/compose/editedContainers';
 import { nameList } from '../../../views/status/effects';
 import { type TrialChange, trialCause, withTrials } from '../diagnosis/trials';
-import { comeToRest } from '../diagnosis/trialWait';
 import type { EditPrice } from './composeFile';
 import { type Damage, damageIn, isFree, priceOf } from './damage';
 import { restartWith } from './repairs';

@@ -4,8 +4,8 @@ import { addedLosses } from '../../../../sim/model/lossesByEpoch';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { faultList, lastingFaults } from '../../../common/command/cluster/lastingFaults';
+import { comeToRest } from '../../../common/command/cluster/waitOnCopy';
 import type { RunTrial } from '../diagnosis/trials';
-import { comeToRest } from '../diagnosis/trialWait';
 import {
   asTrouble,
   firstNames,

@@ -8,11 +8,12 @@ import { isZooKeeperEmptied } from '../../../../sim/model/zooKeeperState';
 import { zooKeeperReturn } from '../../../../sim/story/zooKeeperFailure';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { causeOfLastElection } from '../../../common/checks/reasons';
+import { waitOnCopy } from '../../../common/command/cluster/waitOnCopy';
 import { suggestedAddress } from '../../../common/command/hints/suggestedServer';
 import type { RunTrial, Words } from '../diagnosis/trials';
-import { waitOnCopy } from '../diagnosis/trialWait';
 import { acknowledgedLosses, lossCount, type NewLeader, type NextLeader } from '../partition/newLeader';
 import { addressForElection, electionCommand, leaderCandidates, longWaitMs } from '../partition/nextLeader';
+import { withoutIdleSteps } from './idleSteps';
 import { aftermathOf, type Baseline, outageCount } from './outcome';
 import { replicaReplacement } from './reassignmentPlans';
 import { lostSince, type RecordsBefore, risksOf } from './recordsAtRisk';
@@ -221,16 +222,12 @@ export async function leaderRepairs(
     waits.set(solution, waitMs);
     return solution;
   };
-  /** The steps of an election are guessed from the state, so each is tried for whether it changes anything. */
-  const withoutIdleSteps = async (whole: Solution): Promise<Solution> => {
-    let best = whole;
-    for (let index = whole.commands.length - 1; index >= 0; index--) {
-      const commands = best.commands.toSpliced(index, 1);
+  const shortened = (whole: Solution): Promise<Solution> =>
+    withoutIdleSteps(whole, async (commands, best) => {
       const shorter = await attempt(commands.some(isElection) ? 'unclean-election' : 'restore', commands);
-      if (shorter && resultOf(shorter) === resultOf(best) && waits.get(shorter)! <= waits.get(best)!) best = shorter;
-    }
-    return best;
-  };
+      const doesAsMuch = shorter && resultOf(shorter) === resultOf(best) && waits.get(shorter)! <= waits.get(best)!;
+      return doesAsMuch ? shorter : undefined;
+    });
   /** The brokers that were stopped for an election return, if the leader is there and no record depends on them. */
   const withRivalsBack = async (solution: Solution): Promise<Solution> => {
     const [[, noun, verb, ...ids] = []] = solution.commands;
@@ -244,7 +241,7 @@ export async function leaderRepairs(
     const smaller = [...returned].filter(([others]) => others.every((part) => parts.includes(part)));
     const lossToBeat = Math.min(...smaller.map(([, solution]) => lossOf(solution)));
     const solution = lossToBeat > 0 ? await attempt('restore', commands) : undefined;
-    if (solution && lossOf(solution) < lossToBeat) returned.set(parts, solution);
+    if (solution && lossOf(solution) < lossToBeat) returned.set(parts, await shortened(solution));
   }
   const found = [...returned.values()];
   // One broker may give this partition a leader, while others need the rest too.
@@ -252,13 +249,13 @@ export async function leaderRepairs(
   if (found.length > 0 && !returned.has(all.parts) && found.every(({ outcome }) => outageCount(outcome) > 0)) {
     const whole = await attempt('restore', all.commands);
     const fewestLeft = Math.min(...found.map(({ outcome }) => outageCount(outcome)));
-    if (whole && lossOf(whole) === 0 && outageCount(whole.outcome) < fewestLeft) found.push(whole);
+    if (whole && lossOf(whole) === 0 && outageCount(whole.outcome) < fewestLeft) found.push(await shortened(whole));
   }
   const elected = election && (await attempt('unclean-election', election));
   const isQuorum = (parts: readonly Part[]) => parts.every((part) => votingReplicas.includes(part));
   // If the quorum's return elects a leader by itself, the election adds nothing.
   if (elected && ![...returned].some(([parts, each]) => isQuorum(parts) && lossOf(each) <= lossOf(elected)))
-    found.push(await withoutIdleSteps(elected));
+    found.push(await shortened(elected));
   // After a lost disk or a power failure, a replica outside the ISR can have more records than the next leader.
   const leastLoss = Math.min(
     ...[...found.map(({ newLeader }) => newLeader), ...(next ? [next] : [])].map(acknowledgedLosses),
@@ -267,7 +264,7 @@ export async function leaderRepairs(
     for (const commands of attempts) {
       const solution = await attempt('unclean-election', commands);
       if (!solution || acknowledgedLosses(solution.newLeader) >= leastLoss) continue;
-      found.push(await withRivalsBack(await withoutIdleSteps(solution)));
+      found.push(await withRivalsBack(await shortened(solution)));
       break;
     }
   }

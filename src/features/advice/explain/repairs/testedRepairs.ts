@@ -5,6 +5,7 @@ import type { SymptomTrials } from '../diagnosis/symptomTrials';
 import type { Words } from '../diagnosis/trials';
 import { longWaitMs } from '../partition/nextLeader';
 import type { Damage } from './damage';
+import { withoutIdleSteps } from './idleSteps';
 import type { Aftermath } from './outcome';
 import type { Repair } from './repair';
 import { commandsOf } from './repairSteps';
@@ -61,7 +62,7 @@ async function testRemoval(
   if (!after) return undefined;
   const changesAddress = causes.some(({ kind }) => kind === 'wrong-address');
   if (changesAddress && locksOthersOut(after.damage, trials.baseline.now.damage)) return undefined;
-  return { kind: 'restore', commands, ...(await judged(trials, after)) };
+  return shortened(trials, { kind: 'restore', commands, ...(await judged(trials, after)) });
 }
 
 async function testOther(
@@ -74,7 +75,17 @@ async function testOther(
   const after = await trials.aftermath(stepsWithPlan({ ...repair, commands }));
   if (!after) return undefined;
   const judgement = await judged(trials, after);
-  return { ...repair, commands, ...judgement, isSafe: repair.isSafe && judgement.isSafe };
+  return shortened(trials, { ...repair, commands, ...judgement, isSafe: repair.isSafe && judgement.isSafe });
+}
+
+function shortened(trials: SymptomTrials, whole: Repair): Promise<Repair> {
+  // Without an outcome, a step may mend what no trial compares.
+  if (!trials.letsTimePass) return Promise.resolve(whole);
+  const resultOf = ({ price, outcome }: Pick<Repair, 'price' | 'outcome'>): string => JSON.stringify([price, outcome]);
+  return withoutIdleSteps(whole, async (commands, best) => {
+    const after = await trials.aftermath(stepsWithPlan({ ...best, commands }));
+    return after && resultOf(await judged(trials, after)) === resultOf(best) ? { ...best, commands } : undefined;
+  });
 }
 
 /** For example, a container that advertises localhost serves this computer, but no longer its followers. */

@@ -10,7 +10,7 @@ import { commonEndOffset } from '../../../../sim/rules/lineage';
 
 /**
  * A partition that may lose records by a change, because a replica that lacks some leads it or can be elected. The
- * users' topics come first. It runs no trial, so it also doubts some harmless changes.
+ * users' topics come first. It also doubts some harmless changes, so only a trial may warn of a loss.
  */
 export function partitionAtRisk(view: ClusterView, change: Change): Partition | undefined {
   const keepsLeaders = change === 'recovery' && view.faults().length === 0 && view.controller.isAvailable(view);

@@ -9,7 +9,7 @@ import { fittedOutput } from '../../../../base/text/tabs';
 import { stepRunsIn } from '../../../../storage/files/stepRuns';
 import { type CheckResult, checkResultPhrase, checkResultText, countsLosses } from '../../../common/checks/check';
 import type { CliContext } from '../../../common/command/context';
-import { warnOfLoss } from '../../../common/command/hints/lossWarning';
+import { noteUncheckedOffer } from '../../../common/command/hints/lossWarning';
 import { forLearner } from '../../../common/command/hints/promptWords';
 import { isAtCoursePrompt } from '../../../common/command/hints/shellOffer';
 import { ShownCommands } from '../../../common/command/hints/shownCommands';
@@ -186,7 +186,7 @@ export class LabPrinter {
     for (const line of new Set(lines)) this.print(...wrapLine(line, this.columns));
     if (!stuck?.harms) this.printDeletionBeside(checkResults, step);
     // Otherwise the lab's solution still works, and a loss is its lesson.
-    if (stuck && !stuck.repair && !stuck.harms) warnOfLoss(this.context, shownResults.map(textOf));
+    if (stuck && !stuck.repair && !stuck.harms) noteUncheckedOffer(this.context, shownResults.map(textOf));
     if (isDone && this.isBesideGuide && step === attempt.step)
       return this.print(paint.good(translate(['Step {0} is done.', step.number])));
     if (!isDone) {

@@ -142,3 +142,23 @@ test.each([
   expect(await run(consume)).toBe(waits ? 'a ' : 'a b ');
   expect(await run('produce t c --acks 1', 'explain t-0')).not.toContain('Consumers cannot read');
 });
+
+test('a crashed leader is no mere possible cause, and a cut link elsewhere is none that the state shows', async () => {
+  const { run, data } = await cluster('--brokers 4', create('orders', '1:2'), 'fault cut 3 4', 'broker kill 1');
+  expect(await run('explain orders')).toContain('Cause, as the state shows: broker 1 is not running');
+  const [{ causes }] = (await data('kafka-lab explain orders')).diagnoses;
+  expect(causes).toMatchObject([{ kind: 'not-running', nodes: [1], isProved: false, isShown: true }]);
+});
+
+test('a topic whose next leader has a wrong address has that risk', async () => {
+  const { run, data } = await cluster(
+    '',
+    create('orders', '1:2:3,1:3:2'),
+    'broker stop 2',
+    'broker start 2 --broker-config advertised.listeners=PLAINTEXT://nowhere:9092',
+    'settle',
+  );
+  const { risks } = await data('kafka-lab explain orders');
+  expect(risks).toMatchObject([{ kind: 'unreachable-successor', partitions: ['orders-0'] }]);
+  expect(await run('explain orders')).toContain('After a stop of the leader, it leads orders-0, and writes fail.');
+});

@@ -12,23 +12,34 @@ async function clusterAfter(options: string, replicas: string, ...commands: stri
   return terminal;
 }
 
-it('offers the start of a stale replica only while it cannot be elected', async () => {
+it('warns of the start of a stale replica only if it loses a record', async () => {
   const replicas = '1:2 --config unclean.leader.election.enable=true';
   const { run, succeed } = await clusterAfter('--profile 3.9-zk', replicas, 'broker stop 1', 'produce pay a');
   expect((await run(`kafka-topics ${server} --list`)).hints[0]).toMatch(/kafka-lab broker start 1$/);
   await succeed('kafka-lab broker stop 2');
-  expect((await run(`kafka-topics ${server} --list`)).hints[0]).toMatch(/may lose records.*explain broker 1$/);
+  expect((await run(`kafka-topics ${server} --list`)).hints[0]).toMatch(
+    /broker start 1\. Careful, that command loses 1 acknowledged record of pay-0\. .*explain pay-0$/,
+  );
   expect((await succeed('kafka-lab explain broker 1')).out).toMatch(/It loses 1 record.*kafka-lab explain pay-0/s);
 });
 
 it('warns of the command in a refusal, but not in a pipe', async () => {
   const { run } = await clusterAfter('', '1:2', 'fault slow-follower 2', 'produce pay a --acks 1', 'fault pause 1');
-  expect((await run('kafka-lab broker stop 1')).hints.at(-1)).toMatch(/may lose.*explain pay-0$/);
-  expect((await run('kafka-lab broker stop 1', { isTerminal: false })).err).not.toContain('may lose');
+  expect((await run('kafka-lab broker stop 1')).hints.at(-1)).toMatch(/Careful, waiting loses 1 .*explain pay-0$/);
+  expect((await run('kafka-lab broker stop 1', { isTerminal: false })).err).not.toContain('Careful');
   expect((await run('kafka-lab broker kill 1 9')).hints).toEqual([
     expect.stringMatching(/kafka-lab broker kill 1$/),
-    expect.stringContaining('may lose'),
+    expect.stringContaining('Careful, waiting loses 1 '),
   ]);
+});
+
+it('does not warn of a command that loses nothing, although a replica in the ISR lacks a record', async () => {
+  const { run } = await clusterAfter('', '1:2:3', 'fault slow-follower 3', 'produce pay a --acks 1', 'broker kill 1');
+  const { out, hints } = await run('kafka-lab assert "pay-0 leader 2"');
+  expect([out, hints]).toEqual([expect.stringContaining('clock advance'), []]);
+  const paused = await clusterAfter('', '1:2', 'fault pause 2', 'produce pay a --acks 1');
+  const refusal = await paused.run('kafka-lab broker start 2');
+  expect([refusal.err, refusal.hints]).toEqual([expect.stringContaining('fault resume 2'), []]);
 });
 
 it('warns of the command in a reason of a check, also in Korean', async () => {

@@ -1,11 +1,10 @@
-import { joinPhrases, type Phrase } from '../../../../../base/text/phrase';
+import { joinPhrases, offering, type Phrase } from '../../../../../base/text/phrase';
 import { shellText } from '../../../../../base/text/shell';
 import { isBroker } from '../../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
 import { isZooKeeperStopped } from '../../../../../sim/model/zooKeeperState';
 import { zooKeeperFailureOf } from '../../../../../sim/story/zooKeeperFailure';
 import { currentActivity } from '../../../../common/activity/current';
-import { partitionAtRisk } from '../../../../common/command/cluster/lossRisk';
 import type { ToolRun } from '../../../../common/command/toolRuns/toolWatcher';
 import { processObstacle } from '../../../../common/obstacles/nodeObstacles';
 import { commandsOf, stepsThatStart } from '../../repairs/repairSteps';
@@ -36,11 +35,7 @@ export function bootstrapReason(view: StoredCluster, run: ToolRun): Reason | und
   const subject = brokerSubject(view, [first.id]);
   if (!needsOnlyStart)
     return otherAddresses ? { text: ['{0} Use: {1}', fact, otherAddresses] } : explained(fact, subject);
-  if (partitionAtRisk(view, 'recovery')) {
-    const doubt: Phrase = ['{0} Its return may lose records.', fact];
-    return explained(otherAddresses ? ['{0} Use {1}.', doubt, otherAddresses] : doubt, subject);
-  }
-  const start = shellText(commandsOf(stepsThatStart([first]))[0]!);
+  const start = offering('recovery', shellText(commandsOf(stepsThatStart([first]))[0]!));
   if (otherAddresses === undefined) return { text: ['{0} Bring it back: {1}', fact, start] };
   return { text: ['{0} Use {1}, or bring it back: {2}', fact, otherAddresses, start] };
 }

@@ -1,14 +1,13 @@
 import { coordinatorPartition } from '../../../../../base/jvm/murmur2';
 import { partitionText } from '../../../../../base/protocol/topicPartition';
 import { nearestWord } from '../../../../../base/text/nearestWord';
-import { countPhrase, type Phrase } from '../../../../../base/text/phrase';
+import { countPhrase, offering, type Phrase } from '../../../../../base/text/phrase';
 import { brokerSetting } from '../../../../../sim/model/effectiveConfig';
 import { isBroker, isConsideredAlive, registeredBrokerIds } from '../../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
 import { offsetsTopic } from '../../../../../sim/model/topicNames';
 import { zooKeeperFailureOf, zooKeeperFailureText, zooKeeperReturn } from '../../../../../sim/story/zooKeeperFailure';
 import { currentActivity } from '../../../../common/activity/current';
-import { partitionAtRisk } from '../../../../common/command/cluster/lossRisk';
 import { suggested } from '../../../../common/command/hints/suggestedCommand';
 import { suggestedServer } from '../../../../common/command/hints/suggestedServer';
 import { lostMajority } from '../../../../views/status/effects';
@@ -34,9 +33,8 @@ export function controllerReason(view: StoredCluster, askedIds: readonly number[
   const failure = zooKeeperFailureOf(view);
   if (failure) {
     const [text, [start]] = [zooKeeperFailureText(failure), zooKeeperReturn(view)];
-    if (!start || failure.isEmptied || currentActivity().canReset || partitionAtRisk(view, 'recovery'))
-      return explained(text);
-    return { text: ['{0} Bring it back: {1}', text, start.join(' ')] };
+    if (!start || failure.isEmptied || currentActivity().canReset) return explained(text);
+    return { text: ['{0} Bring it back: {1}', text, offering('recovery', start.join(' '))] };
   }
   let effect: Phrase = ['No controller is active'];
   if (lostMajority(view).length > 0) effect = ['No controller is active, because the quorum has no majority'];
