@@ -91,7 +91,7 @@ export function addDrillCommand(program: Command, context: CliContext): void {
     'write a file for your trainer: the seed and the commands of your last finished drill',
     'kafka-lab drill hand-in --name kim',
   )
-    .option('--name <name>', 'your name; default: a terminal asks once, else your user name')
+    .option('--name <name>', 'your name; default: asked once on a terminal, else your user name')
     .option('--out <file>', 'the file to write; default: a file with your name in this folder')
     .action(async (options: HandInOptions) =>
       (await import('../features/course/exams/writeHandIn')).handInDrill(context, options),

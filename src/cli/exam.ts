@@ -51,7 +51,7 @@ export function addExamCommand(program: Command, context: CliContext): void {
     .addOption(formatOption())
     .action((options: NextOptions) => nextTask(context, options));
   add('hand-in', 'write a file for your trainer: your answers and commands', 'kafka-lab exam hand-in --name kim')
-    .option('--name <name>', 'your name; default: a terminal asks once, else your user name')
+    .option('--name <name>', 'your name; default: asked once on a terminal, else your user name')
     .option('--out <file>', 'the file to write; default: a file with your name in this folder')
     .action(async (options: HandInOptions) =>
       (await import('../features/course/exams/writeHandIn')).handInExam(context, options),

@@ -183,7 +183,7 @@ function addClassCommands(lab: Command, context: CliContext): void {
     .argument('[lab]', 'the number or id of a lab that you have begun; default: the current one')
     .description('write a file for your trainer: your progress, the results of the checks, your commands')
     .option('--all', 'put all labs, practice, finished drills and the exam of this folder into one file')
-    .option('--name <name>', 'your name; default: a terminal asks once, else your user name')
+    .option('--name <name>', 'your name; default: asked once on a terminal, else your user name')
     .option('--out <file>', 'the file to write; default: NAME-LAB.json in this folder')
     .addHelpText('after', example('kafka-lab lab hand-in --name kim', 'kafka-lab lab hand-in --all --name kim'))
     .action(async (name: string | undefined, options) => {

@@ -100,7 +100,7 @@ export const helpSentences = {
     '강사에게 낼 제출 파일을 만듭니다(진행 상황, 검사 결과, 입력한 명령)',
   'the number or id of a lab that you have begun; default: the current one':
     '시작한 적이 있는 실습의 번호 또는 ID. 생략하면 현재 실습',
-  'your name; default: a terminal asks once, else your user name':
+  'your name; default: asked once on a terminal, else your user name':
     '내 이름. 생략하면 터미널에서는 한 번 묻고, 그 밖에는 사용자 이름을 씁니다',
   'the file to write; default: NAME-LAB.json in this folder': '저장할 파일. 생략하면 이 폴더의 이름-실습.json',
   'files from learners, or folders with such files': '학습자의 제출 파일 또는 제출 파일이 든 폴더',

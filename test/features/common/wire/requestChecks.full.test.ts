@@ -29,8 +29,6 @@ const knownDifferences: readonly RegExp[] = [
   /^Produce 9, a time of the broker/,
   // Without a timeout the answer races with the followers.
   /^Produce .*(no timeout|a negative timeout)/,
-  // kafka-lab accepts clients without a name.
-  /^ApiVersions .*no (name|version) of the software/,
   // The recorded broker was asked about a group of another coordinator.
   /^(DescribeGroups .*(without members|no group)|(DeleteGroups|OffsetCommit|OffsetFetch) .*no group)/,
 ];
