@@ -31,7 +31,12 @@ export function project(name: string, { exclude = [], ...settings }: NonNullable
       name,
       // macOS writes ._NAME beside NAME in archives and on shared disks.
       exclude: ['**/._*', ...exclude],
-      setupFiles: ['test/useBuild.ts', 'test/useNodeHost.ts', 'test/seed.ts', 'test/reportFailures.ts'],
+      setupFiles: [
+        ...(name === 'program' ? [] : ['test/useBuild.ts']),
+        'test/useNodeHost.ts',
+        'test/seed.ts',
+        'test/reportFailures.ts',
+      ],
       // Test files share a process, because loading the sources takes longer than most files' tests.
       isolate: false,
       // kafkajs sets a negative timeout, and a test provokes our own warning.

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { buildIfOutdated } from './buildOnDemand';
+import { buildIfOutdated } from './builtPackage.mjs';
 import { bundleAnswering } from './process/answeringBundle';
 
 /** Runs before the long suites and the mutants. They measure times, which must not include a build. */

@@ -1,11 +1,10 @@
 import { existsSync } from 'node:fs';
-import { withoutBuild } from './buildOnDemand';
 import { spawnSync } from './childProcess.mjs';
 
 // What Linux has and macOS lacks. A test that needs one of these skips itself if it is missing.
 
 const versionOf = (program: string, option = '--version'): string =>
-  withoutBuild(() => spawnSync(program, [option], { encoding: 'utf8' })).stdout ?? '';
+  spawnSync(program, [option], { encoding: 'utf8', needsBuild: false }).stdout ?? '';
 
 /** Whether `script` of util-linux exists. It runs a command in a new terminal. */
 export const hasScript = versionOf('script').includes('util-linux');

@@ -14,7 +14,7 @@ import { dirname, join } from 'node:path';
 import { buildSync } from 'esbuild';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { beginBuild, isBuilt } from '../scripts/build/fingerprint.mjs';
-import { outdatedBuildVariable, withoutBuild } from './buildOnDemand';
+import { outdatedBuildVariable } from './builtPackage.mjs';
 import { execFile, spawnSync } from './childProcess.mjs';
 import { compileChanges } from './compiledSources.mts';
 import { requestedLongTests } from './requestedLongTests.mts';
@@ -40,7 +40,7 @@ afterEach(() => rmSync(project, { recursive: true }));
 
 describe('the compiled copy of src', () => {
   const copyOf = (name: string) => at(`node_modules/.cache/kafka-lab/src-${sqlitePackage}/${name}.mjs`);
-  const compile = () => withoutBuild(() => compileChanges(project));
+  const compile = () => compileChanges(project);
   beforeEach(async () => {
     expect(await compile()).toEqual(['a.ts', 'deep/b.ts']);
   });
@@ -115,11 +115,13 @@ describe('dist is outdated after', () => {
 
 describe('a test process with an outdated dist', () => {
   beforeEach(() => {
-    const entryPoints = { onDemand: 'test/buildOnDemand.ts', fingerprint: 'scripts/build/fingerprint.mjs' };
+    const entryPoints = {
+      'test/helpers': 'test/childProcess.mjs',
+      'test/built': 'test/builtPackage.mjs',
+      fingerprint: 'scripts/build/fingerprint.mjs',
+    };
     const outExtension = { '.js': '.mjs' };
-    withoutBuild(() =>
-      buildSync({ entryPoints, outdir: project, outExtension, bundle: true, format: 'esm', platform: 'node' }),
-    );
+    buildSync({ entryPoints, outdir: project, outExtension, bundle: true, format: 'esm', platform: 'node' });
     write('dist/modules.js', 'old');
     write(
       'scripts/build.mjs',
@@ -133,35 +135,32 @@ describe('a test process with an outdated dist', () => {
   });
 
   async function run(expression: string): Promise<string> {
-    const code = `import { readFileSync, promises } from 'node:fs';
-      import { execSync, spawn } from 'node:child_process';
-      import { createRequire } from 'node:module';
-      import { buildBeforeUse } from './onDemand.mjs';
-      buildBeforeUse(process.cwd());
+    const code = `import { readFileSync } from 'node:fs';
+      import { builtPackage, needBuild } from './test/built.mjs';
+      import { execSync, spawn } from './test/helpers.mjs';
       process.stdout.write(${expression});`;
-    const options = { cwd: project, env: { ...process.env, [outdatedBuildVariable]: '1' } };
-    return (await withoutBuild(() => execFile(process.execPath, ['--input-type=module', '-e', code], options))).stdout;
+    const options = { cwd: project, env: { ...process.env, [outdatedBuildVariable]: '1' }, needsBuild: false };
+    return (await execFile(process.execPath, ['--input-type=module', '-e', code], options)).stdout;
   }
 
-  const readsDist = "readFileSync('dist/modules.js')";
+  const readsDist = "(needBuild(), readFileSync('dist/modules.js'))";
 
-  test('builds nothing if it uses only other files', async () => {
-    expect(await run("readFileSync('fixtures/logs/server.log')")).toBe('started');
+  test('builds nothing unless a test asks for it', async () => {
+    expect(await run("execSync('cat dist/modules.js', { needsBuild: false })")).toBe('old');
     expect(existsSync(at('builds'))).toBe(false);
   });
 
-  test.each([
-    "await promises.readFile('dist/modules.js')",
-    "execSync('cat dist/modules.js')",
-    "(await spawn('cat', ['dist/modules.js']).stdout.toArray())[0]",
-  ])('builds before %s', async (expression) => {
-    expect(await run(expression)).toBe('new');
-  });
+  test.each(["execSync('cat dist/modules.js')", "(await spawn('cat', ['dist/modules.js']).stdout.toArray())[0]"])(
+    'builds before %s',
+    async (expression) => {
+      expect(await run(expression)).toBe('new');
+    },
+  );
 
   test('builds before it loads the package by its name', async () => {
     write('package.json', '{ "name": "kafka-lab", "exports": "./dist/api.cjs" }');
     write('dist/api.cjs', "module.exports = 'old';");
-    expect(await run("createRequire(import.meta.url)('kafka-lab')")).toBe('new');
+    expect(await run('builtPackage()')).toBe('new');
   });
 
   test('shares one build with other processes', async () => {
@@ -171,7 +170,10 @@ describe('a test process with an outdated dist', () => {
 
   test('does not wait for a build that was killed', async () => {
     mkdirSync(at('node_modules/.cache/kafka-lab'), { recursive: true });
-    symlinkSync(String(withoutBuild(() => spawnSync('true')).pid), at('node_modules/.cache/kafka-lab/build.lock'));
+    symlinkSync(
+      String(spawnSync('true', [], { needsBuild: false }).pid),
+      at('node_modules/.cache/kafka-lab/build.lock'),
+    );
     expect(await run(readsDist)).toBe('new');
   });
 

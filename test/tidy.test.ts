@@ -808,7 +808,7 @@ test('tests start programs only with a time limit', () => {
   // A developer starts these programs, and watches them.
   const isDevelopersTool = /^(?:bench|changed|mutants|oracle|pictures)\/|^(?:longSuites|toolList)\.mjs$/;
   const importers = testCodeMatching(/^import (?!type)[^;]*'node:child_process'/m);
-  expect(importers.filter((path) => !isDevelopersTool.test(path))).toEqual(['childProcess.mjs']);
+  expect(importers.filter((path) => !isDevelopersTool.test(path))).toEqual(['builtPackage.mjs', 'childProcess.mjs']);
 });
 
 // Node gives a program a socket as its input, and `bash -c` then reads ~/.bashrc unless another shell is around it.

@@ -1,5 +1,4 @@
-import { resolve } from 'node:path';
-import { buildBeforeUse } from './buildOnDemand';
+import { needBuild } from './builtPackage.mjs';
 
-// This is the first setup file, so that no module keeps a function of Node that is not watched.
-buildBeforeUse(resolve(import.meta.dirname, '..'));
+// The slower tests need not ask for dist. Beside their own time, that of a build does not count.
+needBuild();

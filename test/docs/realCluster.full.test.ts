@@ -1,8 +1,8 @@
-import { createRequire } from 'node:module';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { builtPackage } from '../builtPackage.mjs';
 import { countRecords, create, producerCommand, Reader, readBusyTopic, withoutWarnings } from './realClusterPage';
 
-const { createCluster } = createRequire(import.meta.url)('kafka-lab');
+const { createCluster } = builtPackage();
 
 /** A simulated broker has no process, no folder and no log file. Here its id is its process id. */
 const standIns = `

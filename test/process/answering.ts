@@ -6,13 +6,11 @@ import { answerCall } from '../../src/entry/commands';
 import { stepListeners } from '../../src/features/course/labs/running/verifyLab';
 import { useHost } from '../../src/host/host';
 import { nodeHost } from '../../src/host/node/nodeHost';
-import { buildBeforeUse } from '../buildOnDemand';
 // biome-ignore lint/correctness/noUnresolvedImports: Biome does not see the exports of CommonJS.
 import { peakMegabytes } from './peakMemory.cjs';
 
 // The program that test/process/oneProcess starts. It runs commands one after the other until its input ends.
 
-buildBeforeUse(join(__dirname, '..'));
 useHost(nodeHost(join(__dirname, '..')));
 
 /** One line of the input: a command to run. */

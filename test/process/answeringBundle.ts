@@ -2,7 +2,6 @@ import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
 import { fingerprintOf } from '../../scripts/build/fingerprint.mjs';
-import { withoutBuild } from '../buildOnDemand';
 import { sqlitePackage } from '../sqlitePackage.mjs';
 
 const projectFolder = resolve(import.meta.dirname, '../..');
@@ -12,7 +11,7 @@ const bundle = join(projectFolder, 'node_modules/.cache/kafka-lab', `answering-$
 
 const sources = [
   ...['answering.ts', 'answeringBundle.ts', 'peakMemory.cjs'].map((name) => `test/process/${name}`),
-  ...['package-lock.json', 'scripts', 'src', 'test/buildOnDemand.ts', 'tsconfig.json'],
+  ...['package-lock.json', 'scripts', 'src', 'tsconfig.json'],
 ];
 
 /** Bundles answering.ts if its sources have changed, and returns the path of the bundle. */
@@ -21,21 +20,19 @@ export function bundleAnswering(): string {
   if (existsSync(bundle) && readFileSync(bundle).includes(banner)) return bundle;
   // Another test process may start the bundle at any time.
   const draft = `${bundle}.${process.pid}`;
-  withoutBuild(() =>
-    createRequire(import.meta.url)('esbuild').buildSync({
-      entryPoints: [join(import.meta.dirname, 'answering.ts')],
-      outfile: draft,
-      bundle: true,
-      banner: { js: banner },
-      platform: 'node',
-      target: 'node20',
-      alias: { 'better-sqlite3': sqlitePackage },
-      external: [sqlitePackage, '@platformatic/kafka', 'jq-wasm', 'jks-js', 'node-forge'],
-      supported: { 'dynamic-import': false },
-      define: { __dirname: JSON.stringify(join(projectFolder, 'dist')) },
-      absWorkingDir: projectFolder,
-    }),
-  );
+  createRequire(import.meta.url)('esbuild').buildSync({
+    entryPoints: [join(import.meta.dirname, 'answering.ts')],
+    outfile: draft,
+    bundle: true,
+    banner: { js: banner },
+    platform: 'node',
+    target: 'node20',
+    alias: { 'better-sqlite3': sqlitePackage },
+    external: [sqlitePackage, '@platformatic/kafka', 'jq-wasm', 'jks-js', 'node-forge'],
+    supported: { 'dynamic-import': false },
+    define: { __dirname: JSON.stringify(join(projectFolder, 'dist')) },
+    absWorkingDir: projectFolder,
+  });
   renameSync(draft, bundle);
   return bundle;
 }

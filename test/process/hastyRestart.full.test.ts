@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { builtPackage } from '../builtPackage.mjs';
 import { Sandbox } from './sandbox';
 
-const { createCluster } = createRequire(import.meta.url)('kafka-lab');
+const { createCluster } = builtPackage();
 
 let sandbox: Sandbox;
 beforeEach(() => {

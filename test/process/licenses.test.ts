@@ -3,8 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { licensesOf } from '../../scripts/build/licenses.mjs';
+import { needBuild } from '../builtPackage.mjs';
 import { namesIn } from '../projectFiles';
 
+needBuild();
 const dist = join(import.meta.dirname, '../../dist');
 
 /** Installs a package into an empty project, and returns the path of its code. */

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { ToolCall, ToolResult } from '../../src/host/interfaces/shell';
-import { withoutBuild } from '../buildOnDemand';
 import { execFileSync, lateText, programLimitMs, spawn } from '../childProcess.mjs';
 import type { ResourceUsage } from './answering';
 import { bundleAnswering } from './answeringBundle';
@@ -51,9 +50,7 @@ export function answerInOneProcess(
   limitMs = programLimitMs,
 ): ToolResult & { readonly used: ResourceUsage } {
   const settingsKey = JSON.stringify(settings);
-  // The child builds dist when a command needs it. Another user cannot do that, and a measured command must not.
-  const start = () => (settingsKey === '{}' ? withoutBuild(() => startAnswering(settings)) : startAnswering(settings));
-  const pipes = processes.get(settingsKey) ?? start();
+  const pipes = processes.get(settingsKey) ?? startAnswering(settings);
   processes.set(settingsKey, pipes);
   watchdog ??= new Worker(watchdogCode, { eval: true, execArgv: [] });
   watchdog.unref();
@@ -87,7 +84,7 @@ function ask(pipes: Pipes, line: string): string {
 function startAnswering({ uid, options = '' }: ProcessSettings): Pipes {
   const folder = mkdtempSync(join(tmpdir(), 'kafka-lab-answers-'));
   const [asked, answered] = [join(folder, 'asked'), join(folder, 'answered')];
-  execFileSync('mkfifo', [asked, answered]);
+  execFileSync('mkfifo', [asked, answered], { needsBuild: false });
   if (uid !== undefined) for (const path of [folder, asked, answered]) chownSync(path, uid, uid);
   const { KAFKA_LAB_DEBUG: _, NO_COLOR: __, FORCE_COLOR: ___, ...environment } = process.env;
   const child = spawn(process.execPath, [bundleAnswering(), asked, answered], {
@@ -95,6 +92,8 @@ function startAnswering({ uid, options = '' }: ProcessSettings): Pipes {
     stdio: ['ignore', 'ignore', 'inherit'],
     ...(uid !== undefined && { uid, gid: uid, cwd: '/' }),
     timeout: longestLifeMs,
+    // It runs a bundle of the sources.
+    needsBuild: false,
   });
   child.unref();
   // Opening one end of a pipe waits for the other end.

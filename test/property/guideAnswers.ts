@@ -1,10 +1,11 @@
 // Asks `can_stop` and `healthy` on random simulated clusters, and tries whether each yes was true.
-import { createRequire } from 'node:module';
+
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { profiles } from '../../src/base/profiles/profiles';
+import { builtPackage } from '../builtPackage.mjs';
 
-const { createCluster } = createRequire(import.meta.url)('kafka-lab');
+const { createCluster } = builtPackage();
 
 // These two failures excuse a wrong yes. The guide names them under "What they cannot see".
 export const stalledFollower = 'A follower that has stopped copying stays in the ISR';

@@ -1,4 +1,3 @@
-import { createRequire } from 'node:module';
 import { expect, onTestFinished, test } from 'vitest';
 import {
   detourLength,
@@ -8,8 +7,9 @@ import {
   storySetUp,
   storySteps,
 } from '../../../src/site/lesson/story';
+import { builtPackage } from '../../builtPackage.mjs';
 
-const { createCluster } = createRequire(import.meta.url)('kafka-lab');
+const { createCluster } = builtPackage();
 
 /** Plays the story's first steps. */
 async function play(stepCount: number, acks = 'all') {

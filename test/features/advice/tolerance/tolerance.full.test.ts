@@ -1,17 +1,17 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { wrapWords } from '../../../../src/base/text/columns';
 import { reachesGoal } from '../../../../src/features/advice/tolerance/model/goals';
 import { presentStates } from '../../../../src/features/advice/tolerance/model/presentStates';
 import { explore } from '../../../../src/features/advice/tolerance/search/search';
+import { builtPackage } from '../../../builtPackage.mjs';
 import { hasScript } from '../../../machine';
 import { Sandbox } from '../../../process/sandbox';
 import { server } from './numbers';
 import { shapeOf } from './smallClusterPlayer';
 
-const { createCluster } = createRequire(import.meta.url)('kafka-lab');
+const { createCluster } = builtPackage();
 
 const sandbox = new Sandbox();
 afterEach(() => sandbox.remove());

@@ -1,8 +1,8 @@
-import { createRequire } from 'node:module';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { builtPackage } from '../../../builtPackage.mjs';
 import { RawClient } from './served';
 
-const { createCluster } = createRequire(import.meta.url)('kafka-lab');
+const { createCluster } = builtPackage();
 
 const pollOptions = { timeout: 20_000, interval: 10 };
 const groupId = 'readers';

@@ -1,11 +1,11 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
+import { builtPackage } from '../../../builtPackage.mjs';
 import { spawnSync } from '../../../childProcess.mjs';
 import { type Answer, launcherText, Sandbox } from '../../../process/sandbox';
 
-const { createCluster } = createRequire(import.meta.url)('kafka-lab');
+const { createCluster } = builtPackage();
 
 const init = 'kafka-lab init --seed 7 --quiet --clock script';
 const create = 'kafka-topics --bootstrap-server localhost:9094 --create --topic pay --replica-assignment 1:2:3,2:3:1';

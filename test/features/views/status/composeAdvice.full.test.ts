@@ -1,5 +1,4 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
@@ -7,6 +6,7 @@ import { stringify } from 'yaml';
 import { runCommand } from '../../../../src/entry/commands';
 import { innerCommandState, runWithState } from '../../../../src/host/process/commandState';
 import { capturingStreams } from '../../../../src/host/terminal/streams';
+import { builtPackage } from '../../../builtPackage.mjs';
 
 let folder = '';
 const path = () => join(folder, 'compose.yml');
@@ -378,7 +378,7 @@ describe('the hint of a tool', () => {
 
 test('createCluster reads a compose file', async () => {
   writeFileSync(path(), fileOf({ k1: apache(['9092:9092'], bothBound, bothAdvertised, two) }));
-  const cluster = await createRequire(import.meta.url)('kafka-lab').createCluster({ compose: path(), seed: 7 });
+  const cluster = await builtPackage().createCluster({ compose: path(), seed: 7 });
   onTestFinished(cluster.close);
   const { stdout } = await cluster.run('kafka-broker-api-versions --bootstrap-server localhost:9092');
   expect(stdout).toContain('localhost:9092 (id: 1 ');

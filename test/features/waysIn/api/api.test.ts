@@ -1,6 +1,5 @@
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,11 +7,12 @@ import { Kafka, logLevel } from 'kafkajs';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { profiles } from '../../../../src/base/profiles/profiles';
 import { answerCall } from '../../../../src/entry/commands';
+import { builtPackage } from '../../../builtPackage.mjs';
 import { execFileSync } from '../../../childProcess.mjs';
 import { projectFolder } from '../../../process/sandbox';
 
 // These tests load the built package by its name, as users do.
-const { CommandError, createCluster } = createRequire(import.meta.url)('kafka-lab');
+const { CommandError, createCluster } = builtPackage();
 
 const servers = '--bootstrap-server localhost:9092';
 const createOrders = `kafka-topics ${servers} --create --topic orders --replica-assignment 1:2:3`;

@@ -1,11 +1,11 @@
 import { mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
+import { builtPackage } from '../../../builtPackage.mjs';
 import { execFile, execFileSync } from '../../../childProcess.mjs';
 
-const { createCluster } = createRequire(import.meta.url)('kafka-lab');
+const { createCluster } = builtPackage();
 
 const topics = 'kafka-topics --bootstrap-server localhost:9092';
 const newFolder = () => mkdtempSync(join(tmpdir(), 'env-'));

@@ -1,7 +1,7 @@
-import { createRequire } from 'node:module';
 import { expect, onTestFinished, test } from 'vitest';
+import { builtPackage } from '../../../builtPackage.mjs';
 
-const { CommandError, createCluster } = createRequire(import.meta.url)('kafka-lab');
+const { CommandError, createCluster } = builtPackage();
 
 const failingCheck = "kafka-lab assert 'broker 1 stopped'";
 const endless = 'kafka-console-consumer --bootstrap-server localhost:9092 --topic pay --from-beginning';

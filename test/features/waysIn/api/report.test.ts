@@ -1,8 +1,8 @@
-import { createRequire } from 'node:module';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { builtPackage } from '../../../builtPackage.mjs';
 import { spawnSync } from '../../../childProcess.mjs';
 
-const { createCluster } = createRequire(import.meta.url)('kafka-lab');
+const { createCluster } = builtPackage();
 
 async function clusterWith(options) {
   const cluster = await createCluster({ seed: 7, ...options });

@@ -1,8 +1,8 @@
-import { createRequire } from 'node:module';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { Cluster } from '../../../../src/features/waysIn/api/types';
+import { builtPackage } from '../../../builtPackage.mjs';
 
-const { createCluster } = createRequire(import.meta.url)('kafka-lab');
+const { createCluster } = builtPackage();
 
 const topics = 'kafka-topics --bootstrap-server localhost:9092';
 let cluster: Cluster;

@@ -1,10 +1,10 @@
 import { mkdtempSync, readdirSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
+import { builtPackage } from '../../../builtPackage.mjs';
 
-const { CommandError, createCluster } = createRequire(import.meta.url)('kafka-lab');
+const { CommandError, createCluster } = builtPackage();
 
 const servers = '--bootstrap-server localhost:9092';
 const produce = `kafka-console-producer ${servers} --topic a`;
