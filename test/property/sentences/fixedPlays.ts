@@ -38,6 +38,9 @@ export const fixedPlays: Readonly<Record<string, Play>> = {
     produce b y# z# --acks 1; broker kill 2; clock advance 1m; undo; replication load a; fault clear 1`,
     { profile: '2.8-zk', config: unclean },
   ),
+  'a stale broker wakes up': play('fault pause 1; clock advance 1m; produce a x#; broker stop 2 3; fault clear', {
+    config: unclean,
+  }),
   'settings and moves': play(
     `produce a x#; produce b x#; clock advance 1m; ${configure('b', 'retention.ms=1000')}
     ${configure('b', 'max.message.bytes=10')}

@@ -51,7 +51,10 @@ export async function handIn(
     printHintLine(context.streams, localized(context, ['For all your work in one file: kafka-lab lab hand-in --all']));
 }
 
-/** In containers, a class shares one user name. So the command asks once, on a terminal. @throws CliRefusal, ClusterFileError */
+/**
+ * In containers, a class shares one user name. So the command asks once, on a terminal.
+ * @throws CliRefusal, ClusterFileError
+ */
 export async function learnerName(context: CliContext, { name }: HandInOptions): Promise<string> {
   const path = join(context.home, 'learner-name');
   const knownName = name ?? (textIfUsable(path)?.trim() || undefined);
