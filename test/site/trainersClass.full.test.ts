@@ -69,8 +69,12 @@ describe.skipIf(!browserPath)("the trainers' class in the page", () => {
     const { terminal, guide } = visitor;
     await terminal.run('kafka-lab lab start 45 && kafka-lab lab goto 4');
     for (const line of ['kafka-server-start -daemon broker1.properties', 'sleep 15']) await terminal.run(line);
-    await guide.locator('[data-state="finished"]', { hasText: 'sleep 15' }).waitFor();
+    // The hint shows that the guide has followed the commands before it.
+    await terminal.run('kafka-lab lab hint');
+    await visitor.waitForText(guide, 'waiting will not help');
     await visitor.waitForText(guide.locator('[data-state="next"]'), 'kafka-server-start');
+    await terminal.run('kafka-server-start -daemon broker-1.properties');
+    await visitor.waitForText(guide.locator('[data-state="next"]'), 'sleep 15');
   });
 
   test('a phone gets the download in lab 45, also after a reload and from another folder', async () => {
