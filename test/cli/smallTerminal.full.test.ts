@@ -52,6 +52,20 @@ describe.runIf(hasScript).each(['en_US.UTF-8', 'ko_KR.UTF-8'])('on a terminal of
     expect(tooWide(lines)).toEqual([]);
   });
 
+  test('explain keeps the cause and the fix of a topic on one screen, and --all has the rest', async () => {
+    const home = `KAFKA_LAB_HOME=${join(sandbox.folder, locale)}`;
+    const layout = '--partitions 3 --replication-factor 3';
+    const settings = '--config min.insync.replicas=2 --config retention.ms=600000';
+    const setUp = sandbox.shell(`export ${home}; kafka-lab init --seed 7 &&
+      kafka-topics --bootstrap-server localhost:9092 --create --topic pay ${layout} ${settings} &&
+      kafka-lab produce pay a && kafka-lab broker stop 2 3`);
+    expect(setUp.exitCode).toBe(0);
+    const text = await show(`${home} kafka-lab explain pay`);
+    expectOneScreen(text);
+    expect(text).toMatch(/\$ kafka-lab broker start 2 3.*kafka-lab explain pay --all/s);
+    expect((await show(`${home} kafka-lab explain pay --all`)).split('\n').length).toBeGreaterThan(30);
+  });
+
   test('each step of the tour fits, and no list of brokers is split', async () => {
     const text = await show('kafka-lab tour --no-wait');
     const steps = text.split(/\n\n(?=\d+\. |Your turn|이제 직접)/);

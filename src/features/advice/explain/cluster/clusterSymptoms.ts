@@ -15,6 +15,7 @@ import {
   type Symptom,
 } from '../diagnosis/symptoms';
 import type { Trouble } from '../diagnosis/troubles';
+import { acknowledgedLosses } from '../partition/newLeader';
 
 /** A group of partitions that has no diagnosis. `--format json` prints these fields. */
 export interface OtherCause {
@@ -62,8 +63,15 @@ export function clusterSymptoms(view: StoredCluster, maxGroups: number): Cluster
 
 const isHarmlessSoFar = ({ kind }: Pick<Symptom, 'kind'>): boolean => kind === 'waiting-move' || kind === 'small-isr';
 
-/** An outage comes before a risk, and one that lasts before one that ends by itself. No fix brings an offset back. */
+/** Whether the next election loses acknowledged records of the symptom's partition. */
+const awaitsLoss = ({ next }: Diagnosis): boolean => Boolean(next) && acknowledgedLosses(next!) > 0;
+
+/**
+ * A coming loss is first, because it cannot wait. An outage comes before a risk, and one that lasts before one that
+ * ends by itself. No fix brings an offset back.
+ */
 export const worstFirst = byRules<Diagnosis>(
+  (diagnosis) => !awaitsLoss(diagnosis),
   ({ kind }) => kind === 'group-offset',
   isHarmlessSoFar,
   ({ kind, endsAtMs }) => kind !== 'no-controller' && Boolean(endsAtMs),

@@ -4,6 +4,7 @@ import { explainCommand } from '../../../common/command/hints/suggestedCommand';
 import type { Diagnosis } from '../diagnosis/diagnosis';
 import { commandLines, joinedDiagnoses, printDiagnoses } from '../diagnosis/diagnosisPage';
 import { troubleList } from '../diagnosis/troubles';
+import { acknowledgedLosses } from '../partition/newLeader';
 import type { ExplainPrinter } from '../printer';
 import { waitingLossTexts } from '../repairs/outcome';
 import type { OtherCause } from './clusterSymptoms';
@@ -97,9 +98,12 @@ function causesBeside(first: Diagnosis, diagnosis: Diagnosis): readonly Phrase[]
 
 /** @param first the diagnosis at the top of the page */
 function briefText(diagnosis: Diagnosis, first: Diagnosis): Phrase {
-  const { troubles, sentences, endsAtMs, outcome } = diagnosis;
+  const { troubles, sentences, endsAtMs, outcome, next, subject } = diagnosis;
   const symptom: Phrase = troubles ? ['Also affected: {0}.', troubleList(troubles)] : sentences[0]!;
-  const [loss] = waitingLossTexts(outcome);
+  const ownLoss = next ? acknowledgedLosses(next) : 0;
+  const [loss] = waitingLossTexts(
+    ownLoss > 0 ? { lostByWaiting: { records: ownLoss, partitions: [subject] } } : outcome,
+  );
   const what: Phrase = loss ? ['{0} {1}', symptom, loss] : symptom;
   const causes = joinPhrases(causesBeside(first, diagnosis));
   if (causes) return ['{0} Cause: {1}. See: {2}', what, causes, commandFor(diagnosis)];

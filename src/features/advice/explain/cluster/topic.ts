@@ -102,12 +102,14 @@ function addressRisks(view: StoredCluster, partitions: readonly Partition[]): re
     replicas.find((id) => id !== leader && isr.includes(id));
   return [...groupBy(partitions, successorOf)].flatMap(([id, group]): LayoutRisk[] => {
     const [reason] = id !== undefined && view.node(id)?.process === 'running' ? unreachableBroker(view, id) : [];
+    if (!reason) return [];
     const names = group.map(partitionText);
     const text: Phrase = [
-      '{0} After a stop of the leader, it leads {1}, and writes fail.',
-      reason ?? '',
+      '{0} After a stop of the leader, broker {2} leads {1}, and writes fail.',
+      reason,
       nameList(names),
+      id!,
     ];
-    return reason ? [{ kind: 'unreachable-successor', partitions: names, text }] : [];
+    return [{ kind: 'unreachable-successor', partitions: names, text }];
   });
 }

@@ -173,7 +173,7 @@ const recordWords = ({ records, partitions }: RecordCount) =>
   [countPhrase(records, 'record'), firstNames(partitions)] as const;
 
 /** Empty if waiting loses nothing. */
-export function waitingLossTexts(outcome: Outcome | undefined): readonly Phrase[] {
+export function waitingLossTexts(outcome: Pick<Outcome, 'lostByWaiting'> | undefined): readonly Phrase[] {
   const lost = outcome?.lostByWaiting;
   return lost ? [['If you only wait, you lose {0} after an acknowledgement ({1}).', ...recordWords(lost)]] : [];
 }

@@ -160,5 +160,20 @@ test('a topic whose next leader has a wrong address has that risk', async () => 
   );
   const { risks } = await data('kafka-lab explain orders');
   expect(risks).toMatchObject([{ kind: 'unreachable-successor', partitions: ['orders-0'] }]);
-  expect(await run('explain orders')).toContain('After a stop of the leader, it leads orders-0, and writes fail.');
+  expect(await run('explain orders')).toContain(
+    'After a stop of the leader, broker 2 leads orders-0, and writes fail.',
+  );
+});
+
+test('a coming loss stands before an outage that lasts', async () => {
+  const { data } = await cluster(
+    '--brokers 4',
+    create('orders', '1:2'),
+    create('audit', `4:3 ${minimum}`),
+    'fault slow-follower 2',
+    'produce orders a b --acks 1',
+    'broker stop 4',
+    'fault pause 1',
+  );
+  expect((await data('kafka-lab explain')).diagnoses.map(({ subject }) => subject)).toEqual(['orders-0', 'audit-0']);
 });
