@@ -108,6 +108,11 @@ export function countPhrase(
   return count === 1 ? [`1 ${noun}`] : [`{0} ${noun}s`, count];
 }
 
+/** "orders-0", or "3000 partitions, such as orders-0". */
+export function somePartitions(count: number, firstName: string): Phrase {
+  return count === 1 ? firstName : ['{0}, such as {1}', countPhrase(count, 'partition'), firstName];
+}
+
 /** "broker 1" or "controller 101". A node with both roles is called a broker. */
 export function nodePhrase(role: 'broker' | 'controller' | 'combined', id: number): Message {
   return [role === 'controller' ? 'controller {0}' : 'broker {0}', id];

@@ -146,7 +146,7 @@ function acceptedContent(
 }
 
 /** The largest batch that the leader accepts: the topic's max.message.bytes, or else the leader's message.max.bytes. */
-export function maxMessageBytes(view: ClusterView, { topic, leader }: Partition): number {
+export function maxMessageBytes(view: ClusterView, { topic, leader }: Pick<Partition, 'topic' | 'leader'>): number {
   const topicLimit = settingIn(topicConfigsKnownTo(view, view.node(leader), topic), 'max.message.bytes');
   return topicLimit ?? brokerSetting(view, view.node(leader), 'message.max.bytes');
 }

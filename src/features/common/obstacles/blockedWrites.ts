@@ -17,7 +17,10 @@ export function confirmsWrites(view: ClusterView, partition: Partition): boolean
 const smallestBatchBytes = 68;
 
 /** The leader's limit for a batch, if no batch is that small. */
-export function unmeetableSizeLimit(view: ClusterView, partition: Partition): number | undefined {
+export function unmeetableSizeLimit(
+  view: ClusterView,
+  partition: Pick<Partition, 'topic' | 'leader'>,
+): number | undefined {
   const limit = maxMessageBytes(view, partition);
   return limit < smallestBatchBytes ? limit : undefined;
 }

@@ -1,11 +1,12 @@
 import { durationPhrase } from '../../../base/text/durations';
 import type { Sentence } from '../../../base/text/korean/sentences';
+import { somePartitions } from '../../../base/text/phrase';
 import { requiredIsrSize } from '../../../sim/log/replication';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../sim/model/topicNames';
 import type { Downtime } from './downtimes';
 import type { Finding } from './finding';
-import { oneOf, type PartitionState, partitionState, placementOf, type TopicState } from './partitionChanges';
+import { type PartitionState, partitionState, placementOf, type TopicState } from './partitionChanges';
 import type { ClusterState } from './states';
 
 /** The worst first. {0} are the partitions, and {1} is the longest time that one had the problem. */
@@ -57,7 +58,7 @@ export function meanwhileFindings(
     if (!first || (tone !== 'bad' && findings.length > 0)) continue;
     const longestMs = courses.reduce((longest, { worstMs }) => Math.max(longest, worstMs), 0);
     const time = durationPhrase(longestMs);
-    const which = oneOf(courses.length, `${first.topic}-${first.number}`);
+    const which = somePartitions(courses.length, `${first.topic}-${first.number}`);
     const hasOneTime = courses.every(({ worstMs }) => worstMs === longestMs);
     findings.push({ text: [sentence, which, hasOneTime ? time : ['up to {0}', time]], tone });
   }

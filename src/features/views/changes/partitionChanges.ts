@@ -1,5 +1,5 @@
 import { brokerIdList } from '../../../base/protocol/fields';
-import { countPhrase, type Phrase } from '../../../base/text/phrase';
+import { type Phrase, somePartitions } from '../../../base/text/phrase';
 import { requiredIsrSize } from '../../../sim/log/replication';
 import { noLeader, type Partition } from '../../../sim/model/cluster';
 import { healthOf, type PartitionHealth } from '../../../sim/model/partitionHealth';
@@ -164,13 +164,8 @@ export function namesOf({ topic, numbers }: PartitionGroup): readonly string[] {
   return numbers.map((number) => `${topic}-${number}`);
 }
 
-/** "orders-0", or "3000 partitions, such as orders-0". */
-export function oneOf(count: number, firstName: string): Phrase {
-  return count === 1 ? firstName : ['{0}, such as {1}', countPhrase(count, 'partition'), firstName];
-}
-
 export function someOf(groups: readonly PartitionGroup[]): Phrase {
-  return oneOf(countOf(groups), firstNameOf(groups));
+  return somePartitions(countOf(groups), firstNameOf(groups));
 }
 
 /** "orders-0, orders-3", or as many names as a row holds, and the number of the others. */

@@ -1,13 +1,13 @@
 import { partitionText } from '../../../base/protocol/topicPartition';
 import { durationPhrase } from '../../../base/text/durations';
+import { somePartitions } from '../../../base/text/phrase';
 import { noLeader, type Partition } from '../../../sim/model/cluster';
 import type { ConfigRecord } from '../../../sim/model/records';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../sim/model/topicNames';
 import { overdueDeletionMs } from '../../../sim/timers/logTasks';
-import { unmeetableSizeLimit } from '../../common/obstacles/blockedWrites';
+import { sizeLimitTexts } from '../../common/obstacles/sizeLimitText';
 import type { Finding } from './finding';
-import { oneOf } from './partitionChanges';
 import { type ClusterState, hasContinued } from './states';
 
 /** What new settings do to records. The states of the partitions show the effect of min.insync.replicas. */
@@ -27,19 +27,11 @@ export function settingFindings(view: StoredCluster, before: ClusterState): read
       .filter(({ name }) => oldTopics.has(name) && !isInternalTopic(name) && isChanged(name))
       .flatMap((topic) => view.partitions(topic).filter(({ leader }) => leader !== noLeader));
   };
+  const refusals = sizeLimitTexts(view, partitionsWith(/^(?:max\.message|message\.max)\.bytes$/));
   return [
-    ...sizeFindings(view, partitionsWith(/^(?:max\.message|message\.max)\.bytes$/)),
+    ...refusals.map((text): Finding => ({ text, tone: 'bad' })),
     ...retentionFindings(view, partitionsWith(/^(?:log\.)?(?:retention\.ms|cleanup\.policy)$/)),
   ];
-}
-
-function sizeFindings(view: StoredCluster, partitions: readonly Partition[]): readonly Finding[] {
-  const blocked = partitions.filter((each) => unmeetableSizeLimit(view, each) !== undefined);
-  const [first] = blocked;
-  if (!first) return [];
-  const which = oneOf(blocked.length, partitionText(first));
-  const limit = unmeetableSizeLimit(view, first)!;
-  return [{ text: ['Refusing all writes, because no batch fits into {1} bytes: {0}.', which, limit], tone: 'bad' }];
 }
 
 function retentionFindings(view: StoredCluster, partitions: readonly Partition[]): readonly Finding[] {
@@ -49,6 +41,9 @@ function retentionFindings(view: StoredCluster, partitions: readonly Partition[]
     .sort((one, other) => one.atMs - other.atMs);
   const [first] = due;
   if (!first) return [];
-  const [which, wait] = [oneOf(due.length, partitionText(first.partition)), durationPhrase(first.atMs - view.nowMs)];
+  const [which, wait] = [
+    somePartitions(due.length, partitionText(first.partition)),
+    durationPhrase(first.atMs - view.nowMs),
+  ];
   return [{ text: ['In {1}, retention begins to delete records of {0}.', which, wait], tone: 'warning' }];
 }

@@ -2,7 +2,7 @@ import { brokerIdList } from '../../../base/protocol/fields';
 import { noLeader, type Topic } from '../../../sim/model/cluster';
 import type { PartitionTexts } from '../../../sim/model/clusterState';
 import { minInsyncReplicas } from '../../../sim/model/effectiveConfig';
-import { aliveBrokerIds } from '../../../sim/model/liveness';
+import { aliveBrokerIds, isSameIncarnation } from '../../../sim/model/liveness';
 import { emptyLog, type ReplicaLog } from '../../../sim/model/log';
 import { healthOf } from '../../../sim/model/partitionHealth';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
@@ -42,7 +42,7 @@ export interface PartitionOverview {
   /** Eligible leader replicas (KIP-966). */
   readonly elr: readonly number[];
   readonly minIsr: number;
-  /** The partition has no leader, or its leader is not alive. */
+  /** The partition has no leader, or its leader is gone. */
   readonly offline: boolean;
   readonly underMinIsr: boolean;
   readonly underReplicated: boolean;
@@ -123,6 +123,8 @@ export function overviewPartitions(view: StoredCluster, scope: PartitionScope): 
 interface ClusterFacts {
   /** Ids of the brokers that are alive. */
   readonly alive: ReadonlySet<number>;
+  /** These and those that have only lost their session. Such a broker leads on until a controller replaces it. */
+  readonly mayLead: ReadonlySet<number>;
   /** Numbers of lost records, by "topicKey-partition". A topic's key is its row id in the cluster's file. */
   readonly lost: ReadonlyMap<string, number>;
   /** The partitions that have logs, as "topicId-partition". */
@@ -130,8 +132,14 @@ interface ClusterFacts {
 }
 
 function factsOf(view: StoredCluster): ClusterFacts {
+  const alive = aliveBrokerIds(view);
+  const running = view
+    .nodes()
+    .filter(isSameIncarnation)
+    .map(({ id }) => id);
   return {
-    alive: aliveBrokerIds(view),
+    alive,
+    mayLead: new Set([...alive, ...running]),
     lost: view.ledger.lostCounts(),
     withLogs: view.hasNoLogs() ? new Set<string>() : view.partitionIdsWithLogs(),
   };
@@ -199,13 +207,13 @@ class Counts implements PartitionCounts {
 /** The part of the overview that is needed to count a partition. The rest takes longer, and few partitions need it. */
 type Health = Omit<PartitionOverview, 'topic' | 'partition' | 'leaderEpoch' | 'offlineReplicas' | 'elr' | 'logs'>;
 
-function countedFieldsOf(topic: Topic, texts: PartitionTexts, minIsr: number, { alive, lost }: ClusterFacts): Health {
+function countedFieldsOf(topic: Topic, texts: PartitionTexts, minIsr: number, { mayLead, lost }: ClusterFacts): Health {
   const { partition, leader } = texts;
   const replicas = brokerIdList(texts.replicas);
   const isr = brokerIdList(texts.isr);
   const health = healthOf(
     { leader, replicas, isr, addingReplicas: brokerIdList(texts.adding) },
-    alive.has(leader),
+    mayLead.has(leader),
     minIsr,
   );
   return {

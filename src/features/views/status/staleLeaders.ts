@@ -39,7 +39,7 @@ export function staleLeaders(view: ClusterView, partitions: readonly PartitionIn
       const knownState = current && view.partitionKnownTo(id, current);
       if (knownState?.leader !== id) return [];
       const stale = { broker: id, topic, partition, leaderEpoch: knownState.leaderEpoch };
-      return [leader === noLeader ? { ...stale, isOffline: true as const } : stale];
+      return [(leader ?? noLeader) === noLeader ? { ...stale, isOffline: true as const } : stale];
     }),
   );
 }

@@ -29,6 +29,7 @@ import type { TopicCounts } from './partitions';
 import { withTimerPlan } from './scheduled';
 import { fittingLayout, type StatusLayout } from './screen';
 import { selectedEvents } from './selectedEvents';
+import { sizeLimitWarnings } from './sizeLimits';
 import { summarizedTopics } from './topicTable';
 
 /** The maximum number of listed partitions, except with --all, a topic or --format json. */
@@ -101,6 +102,7 @@ export async function printStatus(
         offsetProblems: offsets,
         effects,
         risks,
+        sizeLimits: sizeLimitWarnings(view, selection?.matches ?? (() => true)),
         // The user who names a topic has asked for its partitions.
         topics: selection && topics.length === 1 ? [] : summarizedTopics(topics),
         notEnforced: notEnforced.length > 0 ? notEnforcedLines(notEnforced, canvas) : [],

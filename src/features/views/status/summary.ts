@@ -2,6 +2,7 @@ import { modeNames } from '../../../base/profiles/profiles';
 import { wrapWords } from '../../../base/text/columns';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { timeText } from '../../../base/text/timeText';
+import type { FaultKind } from '../../../sim/model/faults';
 import { isZooKeeperFault } from '../../../sim/model/zooKeeperState';
 import { copyTexts } from '../../../sim/story/knowledgeText';
 import { zooKeeperFailureText } from '../../../sim/story/zooKeeperFailure';
@@ -23,6 +24,7 @@ import { areClientsBlocked, notableImpossibleTopics, waitingTexts } from './wait
 export interface Warnings {
   readonly effects: readonly Effect[];
   readonly risks: readonly LayoutRisk[];
+  readonly sizeLimits: readonly Phrase[];
 }
 
 const maxRisks = 2;
@@ -33,17 +35,18 @@ const maxRisks = 2;
  */
 export function* summaryLines(
   overview: ClusterOverview,
-  { effects, risks }: Warnings,
+  { effects, risks, sizeLimits }: Warnings,
   omitted: Omissions,
   canvas: Canvas,
 ): Iterable<string> {
   const { paint, translate, columns } = canvas;
   const { offline, underMinIsr } = overview.internal.problems;
   // An unused topic stops no transaction.
-  const hasEffects = effects.some(
+  const stopsCoordinators = effects.some(
     ({ kind }) => kind === 'no-commits' || (kind === 'no-transactions' && offline + underMinIsr > 0),
   );
-  yield* headerTexts(overview, canvas, { hasEffects, omitted });
+  yield* headerTexts(overview, canvas, { hasEffects: stopsCoordinators || sizeLimits.length > 0, omitted });
+  for (const text of sizeLimits) yield paint.bad(translate(text));
   for (const { text } of effects) yield paint.bad(translate(text));
   for (const { text } of risks.slice(0, omitted.has('risks') ? 0 : maxRisks))
     yield paint.warning(translate(['Risk: {0}', text]));
@@ -64,7 +67,7 @@ export function* summaryLines(
 interface HeaderOptions {
   /** The overview is of an earlier moment. */
   readonly isPast?: boolean;
-  /** Groups or transactions fail. */
+  /** Groups, transactions or all writes to a topic fail. */
   readonly hasEffects?: boolean;
   readonly omitted?: Omissions;
 }
@@ -149,12 +152,16 @@ function controllerText(
   return paint.bad(translate([sentence, title]) + quorum);
 }
 
-/** False also if the partitions are healthy but clients are blocked, a link is cut, or a copy lacks partitions. */
+/** With these faults, a write can fail or time out although all partitions are healthy. */
+const faultsOfWrites: readonly FaultKind[] = ['cut', 'delay', 'full-disk', 'lose-ack'];
+
+/** False also if the partitions are healthy but clients are blocked, writes can fail, or a copy lacks partitions. */
 function looksHealthy(overview: ClusterOverview): boolean {
   const { partitionCount, problems, lostRecords, internalTopicTraps, controller, copy, faults } = overview;
   const hasProblems = lostRecords > 0 || Object.values(problems).some((count) => count > 0);
   if (partitionCount === 0 || hasProblems || areClientsBlocked(overview) || internalTopicTraps) return false;
-  return controller.available && copy?.facts.topics !== 'missing' && !faults.some(({ kind }) => kind === 'cut');
+  const mayFailWrites = faults.some(({ kind }) => faultsOfWrites.includes(kind));
+  return controller.available && copy?.facts.topics !== 'missing' && !mayFailWrites;
 }
 
 /** The number of partitions, and their problems. Kafka's own topics appear only if they have problems. */
