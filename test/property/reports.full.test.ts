@@ -1,15 +1,11 @@
 import fc from 'fast-check';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { isLong } from '../long';
 import { fixedPlays, play } from './sentences/fixedPlays';
-import { Court, type Scene } from './sentences/judge';
+import { Court, type Output, type Scene } from './sentences/judge';
 import { outputs } from './sentences/outputs';
 import { type Play, scenesOf } from './sentences/play';
 import { randomPlays } from './sentences/randomPlays';
-
-// Otherwise a play with a live clock would depend on the speed of the computer.
-beforeEach(() => void vi.spyOn(Date, 'now').mockReturnValue(Date.UTC(2026, 5, 1)));
-afterEach(() => void vi.restoreAllMocks());
 
 async function scenesIn(played: Play): Promise<Scene[]> {
   const scenes: Scene[] = [];
@@ -84,6 +80,56 @@ describe('the judges find known faults of the report', () => {
     const [, undo] = await scenesIn(play('clock advance 10s; undo'));
     expect(undo!.rows).toEqual(['The clock went back by 10.0 s. Nothing else has changed.']);
     expect(await reportFaults(withRows(undo!, 'Nothing has changed.'))).toEqual(['false: Nothing has changed.']);
+  });
+});
+
+describe('the judges find known faults of status and the ledger', () => {
+  const faultsIn = (output: Output, scene: Scene, text: string) => new Court(output).faultsOf([{ text }], scene);
+  const lastSceneIn = async (played: Play) => (await scenesIn(played)).at(-1)!;
+
+  test.each([
+    ['kafka-configs --alter --topic b --add-config max.message.bytes=10', /^Refusing all writes, .* 10 bytes: b-0\.$/m],
+    ['fault fill-disk 2', /^Fault: full-disk 2/m],
+  ])('"no problems" after %s', async (step, problem) => {
+    const scene = await lastSceneIn(play(step));
+    const shown = await scene.now.shown('kafka-lab status');
+    expect([shown.includes('no problems'), shown]).toEqual([false, expect.stringMatching(problem)]);
+    expect(await faultsIn(outputs.status, scene, '2 topics, 2 partitions: no problems')).toEqual([
+      'false: : no problems',
+    ]);
+  });
+
+  test('two leaders of a partition that has none, and a leader that is gone but takes writes', async () => {
+    const [, , , stale, , , cutOff] = await scenesIn(fixedPlays['a leader is stale']!);
+    expect(await stale!.now.shown('kafka-lab status')).toContain('Broker 2 still acts as the leader of c-0, although');
+    const twoLeaders = 'Two leaders: broker 2 still leads c-0, because it does not know about the election';
+    expect(await faultsIn(outputs.status, stale!, twoLeaders)).toEqual([`false: ${twoLeaders}`]);
+    expect(await cutOff!.now.shown('kafka-lab status')).toContain('14 partitions: 1 offline');
+    expect(await faultsIn(outputs.status, cutOff!, '14 offline')).toEqual(['false: 14 offline']);
+  });
+
+  test('a loss that the ledger denies, and a follower that is said to have kept up', async () => {
+    const scene = await lastSceneIn(
+      play('fault slow-follower 3; produce b x --acks 1; broker kill 2; clock advance 1m'),
+    );
+    const lines = [
+      'b: 1 record written, 1 acknowledged, none of these lost',
+      'acks=1 lost nothing: the ISR had kept up when broker 2 died. To see a loss, run this before you write: ' +
+        'kafka-lab replication stepwise',
+    ];
+    for (const line of lines) expect(await faultsIn(outputs.ledger, scene, line)).toEqual([`false: ${line}`]);
+  });
+
+  test('failures of clients in a healthy cluster', async () => {
+    const scene = await lastSceneIn(play('produce b x'));
+    const lines = [
+      'Consumer groups cannot read.',
+      'Transactions cannot start.',
+      'Groups whose commits fail or wait: g.',
+      'Broker 2 does not answer, but is in the ISR of 0 partitions. So writes with acks=all wait. ',
+      'Broker 3 does not fetch, but is in the ISR of 2 partitions. Writes with acks=all wait until it leaves the ISR.',
+    ];
+    for (const line of lines) expect(await faultsIn(outputs.status, scene, line)).toEqual([`false: ${line.trim()}`]);
   });
 });
 

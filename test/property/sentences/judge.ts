@@ -1,7 +1,8 @@
 // Reads printed lines back into their kinds of sentence and their values, and asks the judge of each kind.
 
+import type { ClaimKind } from '../claims/verdicts';
 import type { Moment } from './moment';
-import type { Value } from './values';
+import { textLike, type Value } from './values';
 
 /** A command of a play, and the cluster around it. */
 export interface Scene {
@@ -12,6 +13,8 @@ export interface Scene {
   readonly now: Moment;
   /** The new cluster of the play. */
   readonly start: Moment;
+  /** The cluster before each command so far. */
+  readonly earlier: readonly Moment[];
   /** The commands so far, with this one. */
   readonly typed: readonly { readonly command: string; readonly exitCode: number }[];
 }
@@ -51,6 +54,9 @@ export function judge<const Values extends readonly unknown[]>(
   return { values, holds } as unknown as Judge;
 }
 
+/** The template only introduces another sentence, as "Risk: {0}" does. That one must follow, and goes to its judge. */
+export const introduction = judge([textLike('(?=.)')], () => true);
+
 export type Judges = Readonly<Record<string, Judge>>;
 
 /** An output with sentences about a cluster. */
@@ -63,6 +69,9 @@ export interface Output {
   /** What is false in the output after a command, or missing. */
   readonly faultsOf: (court: Court, scene: Scene) => Promise<string[]>;
 }
+
+/** The reason for a kind whose data a judge of property/claims tests. */
+export const claim = (kind: ClaimKind): string => `property/claims tests that ${kind}`;
 
 /** The judges of one output, and the kinds that they have decided. */
 export class Court {

@@ -5,10 +5,11 @@ import { join } from 'node:path';
 import { toBytes } from '../../../src/base/bytes';
 import { partitionOfKey } from '../../../src/base/jvm/murmur2';
 import { profiles } from '../../../src/base/profiles/profiles';
-import type { terminalFolder } from '../../features/advice/explain/terminalFolder';
+import { type Folder, type RunOptions, runAtFixedTime } from './wallClock';
 
-export type Folder = ReturnType<typeof terminalFolder>;
 type Answer = Awaited<ReturnType<Folder['run']>>;
+
+type WriteOutcome = 'confirmed' | 'refused' | 'waited';
 
 export interface Partition {
   readonly name: string;
@@ -47,6 +48,8 @@ export interface Written {
   readonly promised: string | null;
   readonly heldBy: readonly number[];
   readonly fate: string;
+  readonly error?: string;
+  readonly transaction?: string;
 }
 
 export interface Event {
@@ -81,6 +84,7 @@ export class Moment {
   allPartitions: readonly Partition[] = [];
   private readonly files: ReadonlyMap<string, Buffer>;
   private readonly answers = new Map<string, Answer>();
+  private readonly writes = new Map<string, WriteOutcome>();
   private readonly futures = new Map<string, Moment>();
 
   /** @param result of the command that has led to this moment */
@@ -130,10 +134,16 @@ export class Moment {
       : undefined;
   }
 
-  async ask(line: string, options: Parameters<Folder['run']>[1] = {}): Promise<Answer> {
+  async ask(line: string, options: RunOptions = {}): Promise<Answer> {
     const key = line + JSON.stringify(options);
     if (!this.answers.has(key)) this.answers.set(key, await this.runOnCopy(line, options));
     return this.answers.get(key)!;
+  }
+
+  /** What a terminal shows, with a row for each line. */
+  async shown(line: string): Promise<string> {
+    const { out, err } = await this.ask(line, { isTerminal: true, showsOutput: true, variables: { NO_COLOR: '1' } });
+    return out + err;
   }
 
   async data(words: string) {
@@ -163,25 +173,23 @@ export class Moment {
     return (await this.data('ledger')).records;
   }
 
-  /** The acknowledged records that the ledger lists as lost, also in Kafka's own topics. */
-  async lostRecords(): Promise<readonly Written[]> {
-    const { records } = await this.data(this.allPartitions.some(isInternal) ? 'ledger .*' : 'ledger');
-    return records.filter(({ fate }) => fate === 'lost');
+  /** The acknowledged records that the ledger lists as lost. @param topics by default, those of the user */
+  async lostRecords(topics = ''): Promise<readonly Written[]> {
+    return (await this.data(`ledger ${topics}`.trim())).records.filter(({ fate }) => fate === 'lost');
   }
 
-  /** One write of Kafka's producer, without a retry. It has waited if it gets no answer in a second. */
+  /** One write of Kafka's producer, without a retry. It has waited if its answer is not there at once. */
   async write(name: string, acks = 'all', broker = this.partition(name).listedLeader) {
     const { topic, number } = this.partition(name);
     const count = this.allPartitions.filter((each) => each.topic === topic).length;
     const keys = Array.from({ length: 200 }, (_, index) => `k${index}`);
     const key = keys.find((each) => partitionOfKey(toBytes(each), count) === number);
     const target = `--bootstrap-server ${this.node(broker ?? this.brokers[0]!.id).address} --topic ${topic}`;
-    const producer = `kafka-console-producer ${target} --sync --property parse.key=true`;
+    const producer = `kafka-console-producer ${target} --sync --timeout 0 --property parse.key=true`;
     const settings = [`acks=${acks}`, 'retries=0', 'enable.idempotence=false', 'request.timeout.ms=1000'];
     const line = [producer, ...settings, 'max.block.ms=1000'].join(' --producer-property ');
-    const { exitCode, err } = await this.ask(line, { input: `${key}\tprobe\n` });
-    if (exitCode === 0) return 'confirmed';
-    return /NotEnoughReplicas|RecordTooLarge/.test(err) ? 'refused' : 'waited';
+    if (!this.writes.has(line + key)) this.writes.set(line + key, await this.outcomeOf(line, `${key}\tprobe\n`));
+    return this.writes.get(line + key)!;
   }
 
   /** Whether a broker answers Kafka's admin client at its own address. */
@@ -190,15 +198,22 @@ export class Moment {
     return (await this.ask(line)).exitCode === 0;
   }
 
-  private async runOnCopy(line: string, options: Parameters<Folder['run']>[1]): Promise<Answer> {
+  private async outcomeOf(producer: string, input: string): Promise<WriteOutcome> {
+    const { exitCode, err } = await this.runOnCopy(producer, { input });
+    if (exitCode !== 0) return /NotEnoughReplicas|RecordTooLarge/.test(err) ? 'refused' : 'waited';
+    const clock = await runAtFixedTime(this.scratch, 'kafka-lab clock show --format json', {});
+    return JSON.parse(clock.out).data.nowMs === this.nowMs || this.hasFault('delay') ? 'confirmed' : 'waited';
+  }
+
+  private async runOnCopy(line: string, options: RunOptions): Promise<Answer> {
     const home = join(this.scratch.folder, '.kafka-lab');
     rmSync(home, { recursive: true, force: true });
     mkdirSync(home, { mode: 0o700 });
     for (const [name, bytes] of this.files) writeFileSync(join(home, name), bytes, { mode: 0o600 });
     // With a live clock, a tool would wait in real time.
     if (this.stored?.clockMode === 'live' && !/^kafka-lab (?:status|ledger|events|explain)/.test(line))
-      await this.scratch.succeed('kafka-lab clock manual', { isTerminal: false });
-    return this.scratch.run(line, { isTerminal: false, ...options });
+      await runAtFixedTime(this.scratch, 'kafka-lab clock manual', {});
+    return runAtFixedTime(this.scratch, line, options);
   }
 
   private async readState(): Promise<void> {

@@ -25,6 +25,7 @@ export function terminalFolder() {
       shownColumns = undefined as number | undefined,
       variables = {},
       language = 'en',
+      sleep = async (ms: number): Promise<number | undefined> => (ms > 0 ? 130 : undefined),
       onText = undefined as ((text: string) => void) | undefined,
     } = {},
   ) => {
@@ -42,7 +43,7 @@ export function terminalFolder() {
     const state = {
       ...innerCommandState({ folder, environment, ownsProcess: false }),
       environment,
-      sleep: async (ms: number) => (ms > 0 ? 130 : undefined),
+      sleep,
     };
     const terminal = isTerminal && { isTerminal: (stream) => stream === 2 || (stream === 1 && showsOutput) };
     const exitCode = await runWithState(state, () =>

@@ -57,6 +57,19 @@ async function electsPreferred(now: Moment, named: Selection, election: string):
   return named.is(waiting) && arePreferred(waiting)(await now.after(election));
 }
 
+/** `status` prints this too. */
+export const sizeLimitJudges: Judges = {
+  'Refusing all writes, because no batch fits into {1} bytes: {0}.': judge(
+    [partitions, number],
+    async ({ now }, named, limit) => {
+      const refusing: Partition[] = [];
+      for (const each of now.partitions) if ((await now.write(each.name, '1')) === 'refused') refusing.push(each);
+      const { out } = await now.ask(`kafka-topics ${now.server} --describe --topic ${refusing[0]?.topic}`);
+      return named.is(refusing) && out.includes(`max.message.bytes=${limit}`);
+    },
+  ),
+};
+
 export const partitionJudges: Judges = {
   '{0}, such as {1}': partOfValue,
   '{0}, and {1} more': partOfValue,
@@ -128,15 +141,7 @@ export const partitionJudges: Judges = {
       (await electsPreferred(now, named, election)) &&
       happensIn(now, wait, arePreferred(now.partitions.filter(awaitsPreferred))),
   ),
-  'Refusing all writes, because no batch fits into {1} bytes: {0}.': judge(
-    [partitions, number],
-    async ({ now }, named, limit) => {
-      const refusing: Partition[] = [];
-      for (const each of now.partitions) if ((await now.write(each.name, '1')) === 'refused') refusing.push(each);
-      const { out } = await now.ask(`kafka-topics ${now.server} --describe --topic ${refusing[0]?.topic}`);
-      return named.is(refusing) && out.includes(`max.message.bytes=${limit}`);
-    },
-  ),
+  ...sizeLimitJudges,
   'In {1}, retention begins to delete records of {0}.': judge([partitions, duration], ({ now }, named, wait) =>
     holdsForAll(named.names, (name) => {
       const startOf = (moment: Moment) => moment.partition(name).logs.map(({ startOffset }) => startOffset);

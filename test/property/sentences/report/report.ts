@@ -18,6 +18,7 @@ export const report: Output = {
     'features/views/changes/',
     'features/common/command/hints/lossWarning.ts',
     'features/common/command/cluster/lastingFaults.ts',
+    'features/common/obstacles/sizeLimitText.ts',
     'sim/story/zooKeeperFailure.ts',
   ],
   faultsOf,

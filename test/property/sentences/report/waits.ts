@@ -29,12 +29,12 @@ async function comesWithWait({ now, lines }: Hearing, hasCome: (then: Moment) =>
 const isOutOfSync = ({ allPartitions }: Moment, id: number) =>
   allPartitions.some(({ leader, replicas, isr }) => leader !== null && replicas.includes(id) && !isr.includes(id));
 
-/** The last second of the wait brings an event, so a shorter wait would not do. */
+/** The last second of the wait brings an event or a command with `--after`, so a shorter wait would not do. */
 async function isNeededWait({ now }: Hearing, wait: string): Promise<Verdict> {
   const ms = offeredMs(wait);
   if (isDisturbed(now, ms - 1000)) return undefined;
   const events = await (await now.after(wait)).eventsSince(now);
-  return events.some(({ timeMs }) => timeMs >= now.nowMs + ms - 1000);
+  return isDisturbed(now, ms) || events.some(({ timeMs }) => timeMs >= now.nowMs + ms - 1000);
 }
 
 export const dueCommand = judge([duration, command], async ({ now }, { minMs, maxMs }, text) => {
