@@ -1,4 +1,13 @@
-import { cpSync, mkdirSync, readdirSync, readFileSync, readlinkSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -83,6 +92,7 @@ beforeEach(() => {
   root = sandbox.folder;
   const copy = sandbox.copyPackage();
   cpSync(join(projectFolder, 'dist/justBash.cjs'), join(copy, 'dist/justBash.cjs'));
+  rmSync(join(copy, 'fixtures'), { recursive: true });
   symlinkSync(join(projectFolder, 'fixtures'), join(copy, 'fixtures'));
   for (const path of markers) write(path, path.startsWith('mine') ? `${secret}\n` : 'client.id=marker\n');
   write('programs/docker', '#!/bin/sh\nexit 99\n', 0o755);

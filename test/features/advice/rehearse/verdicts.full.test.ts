@@ -346,11 +346,20 @@ describe('a copy of kafka-topics --describe alone', () => {
 describe('the temporary copy of a rehearsal', () => {
   const trials = () => readdirSync(sandbox.folder).filter((name) => name.startsWith('kafka-lab-trial'));
 
+  /** The copy has its name only for a moment, which a busy machine can miss. Then another rehearsal starts. */
+  async function rehearsalWithCopy(triesLeft = 10) {
+    const started = sandbox.start('kafka-lab rehearse restart', '', { TMPDIR: sandbox.folder });
+    while (started.child.exitCode === null) {
+      if (trials().length > 0) return started;
+      await sleep(1);
+    }
+    return triesLeft > 1 ? rehearsalWithCopy(triesLeft - 1) : expect.unreachable('no rehearsal has made a copy');
+  }
+
   test.each(['SIGINT', 'SIGTERM', 'SIGKILL'])('is gone after %s', async (signal) => {
     lab('init --seed 7 --brokers 20');
     sandbox.run(`kafka-topics ${server} --create --topic a --partitions 3000 --replication-factor 3`);
-    const { child, answer } = sandbox.start('kafka-lab rehearse restart', '', { TMPDIR: sandbox.folder });
-    while (trials().length === 0 && child.exitCode === null) await sleep(1);
+    const { child, answer } = await rehearsalWithCopy();
     child.kill(signal);
     expect(await answer).toMatchObject({ stdout: '', exitCode: null });
     // A process cannot react to SIGKILL, so the next rehearsal deletes what is left.
