@@ -1,11 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { ProfileId } from '../../src/base/profiles/profile';
+import { needBuild } from '../builtPackage.mjs';
 import { hasGnuShell } from '../machine';
 import { DirectCalls } from './directCalls';
 import { needsScriptClock, type Replayed, replayWith } from './replay';
 import { ReplayShell } from './replayShell';
 import { dividedRecordings, isByHand } from './sample';
 import { type Recording, readTranscript } from './transcript';
+
+// Some recordings start the tools from other programs.
+needBuild();
 
 const canReplayByHand = hasGnuShell && process.platform === 'linux';
 

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { shellText } from '../../src/base/text/shell';
 import { addonName } from '../../src/host/loader/addonFile';
+import { needBuild } from '../builtPackage.mjs';
 import { spawn, spawnSync } from '../childProcess.mjs';
 import { mustBeChecked } from '../uncheckedFailures';
 import type { ResourceUsage } from './answering';
@@ -205,6 +206,7 @@ export class Sandbox {
 
   /** Copies the built package and its SQLite addon, for tests that damage them. Returns the folder of the copy. */
   copyPackage(name = 'package'): string {
+    needBuild();
     const copy = join(this.folder, name);
     const built = [
       'modules.js',

@@ -83,7 +83,7 @@ export const findingSentences = {
   'Only one broker has {0}. While it is down, {1}. If its disk fails, the records are lost.':
     '{0}의 레플리카는 하나뿐입니다. 그 브로커가 죽으면 {1}. 디스크가 고장 나면 레코드가 유실됩니다.',
   '{0} After a stop of the leader, broker {2} leads {1}, and writes fail.':
-    '{0} 리더가 중지되면 {2}번 브로커가 {1}의 리더가 되어 쓰기가 실패합니다.',
+    '{0} 리더가 정상 종료되면 {2}번 브로커가 {1}의 리더가 되어 쓰기가 실패합니다.',
   'min.insync.replicas needs every replica of {0}. While one of them is down, {1}.':
     'min.insync.replicas를 채우려면 {0}의 레플리카가 모두 필요합니다. 하나만 죽어도 {1}.',
   'groups cannot commit': '그룹이 커밋할 수 없습니다',

@@ -1,9 +1,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
+import { needBuild } from '../../../builtPackage.mjs';
 import { Sandbox } from '../../../process/sandbox';
 import { failed } from '../../../uncheckedFailures';
 import { originals, sampleFiles, testLint, translations } from './builtInLabs';
+
+// `timeline --html` and `--shell` use built files.
+needBuild();
 
 const sandbox = new Sandbox();
 afterAll(() => sandbox.remove());

@@ -11,7 +11,7 @@ import { allowsQuickTrial } from '../cluster/trialLimit';
 import type { CliContext } from '../context';
 import { localized } from '../language';
 import { ignoreFailedSearch, printHintLine, showsHints } from './hint';
-import { explainCommand } from './suggestedCommand';
+import { explainCommand, suggested } from './suggestedCommand';
 
 // Only a trial warns of a loss. A comparison of the logs decides whether a trial is needed.
 
@@ -54,7 +54,7 @@ export async function triedWarning(context: CliContext, { partition, commands }:
   for (const argv of commands) {
     const loss = await tryForLoss(context, argv).catch(ignoreFailedSearch);
     if (!loss) return uncheckedNote(partition);
-    const command: Phrase = commands.length > 1 ? `kafka-lab ${argv.join(' ')}` : ['that command'];
+    const command: Phrase = commands.length > 1 ? suggested`kafka-lab ${argv}` : ['that command'];
     if (loss.byCommand.size > 0) return lossWarning(loss.byCommand, command);
     if (loss.byWaiting.size > 0) return lossWarning(loss.byWaiting);
   }

@@ -2,7 +2,11 @@ import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { toolsIn } from '../../../../../src/features/course/labs/running/literalCommand';
+import { needBuild } from '../../../../builtPackage.mjs';
 import { Sandbox } from '../../../../process/sandbox';
+
+// The sandbox's jq is a built file.
+needBuild();
 
 let sandbox: Sandbox;
 const at = (name: string) => join(sandbox.folder, name);
