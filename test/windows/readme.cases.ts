@@ -32,6 +32,13 @@ const laterLines = tokens
   })
   .filter((line) => line.startsWith('kafka-lab ') && !notRunHere.test(line));
 
+test('the story works as written at the prompt of npm start', async (computer) => {
+  const input = ['set -e', ...story.map(({ line }) => line), ''].join('\n');
+  const { stdout, stderr, exitCode } = await computer.run('kafka-lab shell', { input });
+  const output = story.flatMap((each) => each.output || []).join('\n');
+  assert.deepEqual({ output: withoutEndSpaces(stdout + stderr), exitCode }, { output, exitCode: 0 });
+});
+
 test('the story works in cmd', (computer) => followReadme((line) => computer.cmd(line)));
 
 test('the story works in Windows PowerShell', (computer) => followReadme((line) => inPowerShell(computer, line)), {
@@ -51,7 +58,8 @@ test('the commands of the snapshot test print what the story shows', async (comp
 
 async function followReadme(type: (line: string) => Promise<Answer>): Promise<void> {
   assert.ok(story.length > 0 && laterLines.length > 0);
-  for (const { line, output } of story) {
+  // The first line makes an empty folder in the words of the prompt. A case begins in one.
+  for (const { line, output } of story.filter((each) => !each.line.startsWith('mkdir -p '))) {
     const { stdout, stderr, exitCode } = await type(line);
     assert.deepEqual({ line, output: withoutEndSpaces(stdout + stderr), exitCode }, { line, output, exitCode: 0 });
   }
