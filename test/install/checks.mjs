@@ -15,7 +15,9 @@ export function checkStory(computer, exec = '') {
   const commands = storyLines.filter((line) => line.startsWith('$ ')).map((line) => line.slice(2));
   const expected = storyLines.filter((line) => !line.startsWith('$ ')).join('\n');
   assert.match(expected, /UNCLEAN/);
-  writeFileSync(join(computer.project, 'story.sh'), commands.join('\n'));
+  // The story's own folder would be in the developer's home.
+  const inProject = commands.filter((line) => !line.startsWith('mkdir -p ~'));
+  writeFileSync(join(computer.project, 'story.sh'), inProject.join('\n'));
   const output = computer.run(`PATH="$PWD/node_modules/.bin:$PATH" ${exec} bash -e story.sh`);
   assert.equal(withoutTrailingSpaces(output), withoutTrailingSpaces(expected));
 }
