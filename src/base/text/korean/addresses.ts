@@ -11,6 +11,7 @@ export const addressSentences = {
   'Clients on another computer': '다른 컴퓨터의 클라이언트',
   'its process is frozen': '프로세스가 일시 정지 상태입니다',
   'its process is not running': '프로세스가 실행 중이 아닙니다',
+  'the link is so slow that requests time out': '네트워크 지연이 너무 커서 요청이 타임아웃됩니다',
   'the link is cut': '네트워크 연결이 끊겼습니다',
   'it is starting': '아직 시작하는 중입니다',
   'it advertises no address for the listener {0}': '{0} 리스너의 주소를 알리지 않습니다',

@@ -96,7 +96,8 @@ export const findingSentences = {
   '{0} has lost {1} after an acknowledgement: {2}.': '{0}에서 성공 응답을 받은 {1}{이/가} 유실되었습니다: {2}.',
 
   // Preferred leaders that do not lead.
-  'The preferred leader does not lead in {0}:': '{0}에서 선호 리더가 아닌 브로커가 리더입니다:',
+  'The preferred leader runs, but does not lead in {0}:':
+    '{0}에서는 선호 리더가 실행 중이지만 다른 브로커가 리더입니다:',
   'It must first return to the ISR of {0}.': '{0}에서는 선호 리더가 먼저 ISR에 복귀해야 합니다.',
   'The controller does not move leaders back, because of {0}.':
     '{0} 설정 때문에 컨트롤러가 리더를 자동으로 되돌리지 않습니다.',

@@ -1,6 +1,7 @@
 import type { Phrase } from '../../../../base/text/phrase';
 import { projectOf } from '../../../../sim/model/containers';
 import { hasStaleMetadata, roundTripMs } from '../../../../sim/model/linkedNodes';
+import { isBroker } from '../../../../sim/model/liveness';
 import type { ClusterView } from '../../../../sim/model/turn';
 import { clientPhrases, Reachability } from '../../../../sim/story/reachability';
 import { clientPlace } from '../../../../storage/sessions/clientPlace';
@@ -26,10 +27,29 @@ export function unreachableLeader(view: ClusterView, leaderId: number, replicas:
   const reachability = new Reachability(view);
   const followers = reachability.brokers.filter(({ id }) => id !== leaderId && replicas.includes(id));
   return [clientPlace(), ...followers].flatMap((origin): Phrase[] => {
-    const reason = reachability.whyUnreachable(origin, leader);
-    const who: Phrase = typeof origin === 'object' ? ['The follower on broker {0}', origin.id] : clientPhrases[origin];
+    const isClient = typeof origin !== 'object';
+    const reason = reachability.whyUnreachable(origin, leader) ?? (isClient && whyRequestsTimeOut(view, leaderId));
+    const who: Phrase = isClient ? clientPhrases[origin] : ['The follower on broker {0}', origin.id];
     return reason ? [['{0} cannot reach the leader: {2} (kafka-lab explain broker {1})', who, leaderId, reason]] : [];
   });
+}
+
+/** The default of the clients' request.timeout.ms. */
+const requestTimeoutMs = 30_000;
+
+function whyRequestsTimeOut(view: ClusterView, id: number): Phrase | undefined {
+  const isTooSlow = roundTripMs(view, 'clients', id) > requestTimeoutMs;
+  return isTooSlow ? ['the link is so slow that requests time out'] : undefined;
+}
+
+/** A sentence for each running broker whose answers come too late for clients. */
+export function slowBrokerNotes(view: ClusterView): readonly Phrase[] {
+  const notes: Phrase[] = [];
+  for (const node of view.nodes()) {
+    const reason = isBroker(node) && node.process === 'running' && whyRequestsTimeOut(view, node.id);
+    if (reason) notes.push(['{0} cannot reach broker {1}: {2}.', clientPhrases[clientPlace()], node.id, reason]);
+  }
+  return notes;
 }
 
 /** Why a broker does not answer this user's clients, or the broker `fromId`. Empty if it does. */

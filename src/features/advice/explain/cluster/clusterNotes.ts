@@ -10,6 +10,7 @@ import type { Diagnosis } from '../diagnosis/diagnosis';
 import { failedStartText, lastStartIfFailed } from '../diagnosis/failedStarts';
 import { nodeSymptoms, usablePartitions } from '../diagnosis/symptoms';
 import { idleWatermarkNotes, lossNotes, openTransactionNotes } from '../partition/partitionNotes';
+import { slowBrokerNotes } from './broker';
 
 const maxOfOneKind = 3;
 
@@ -22,6 +23,7 @@ export function clusterNotes(view: StoredCluster, diagnoses: readonly Diagnosis[
   const kinds: readonly (readonly Phrase[])[] = [
     failedStart ? [failedStartText(view, failedStart)] : [],
     otherNodes(view, diagnoses),
+    slowBrokerNotes(view),
     staleLeaderTexts(staleLeaders(view, partitions)).map((text) => ['{0}.', text]),
     hasLosses ? usersTopics.flatMap((topic) => lossNotes(view, view.partitions(topic))) : [],
     view.hasNoLogs() ? [] : partitions.flatMap((each) => idleWatermarkNotes(view, each)),

@@ -127,7 +127,10 @@ export function printDisplacedLeaders(
   { partitions, notInSync, text: rule, endsAtMs, lasting = [], lookedUntilMs, election }: DisplacedLeaders,
 ): void {
   const print = (text: Phrase): void => printer.printText(text, indent);
-  printer.printHeading(['The preferred leader does not lead in {0}:', countPhrase(partitions.length, 'partition')]);
+  printer.printHeading([
+    'The preferred leader runs, but does not lead in {0}:',
+    countPhrase(partitions.length, 'partition'),
+  ]);
   print(nameList(partitions));
   if (notInSync.length > 0) print(['It must first return to the ISR of {0}.', nameList(notInSync)]);
   print(rule);

@@ -22,10 +22,13 @@ export function automaticCreation(view: StoredCluster, topic: Topic): readonly P
   if (isInternalTopic(topic.name)) return [];
   let creation: HistoryEntry | undefined;
   let deletion: HistoryEntry | undefined;
+  /** With ZooKeeper, the request only marks the topic. The return of a broker may complete the deletion. */
+  let mark: HistoryEntry | undefined;
   let [partitions, replicas] = [0, 0];
   for (const entry of view.past.recordsOfTopic(topic.name)) {
     const { record, cause } = entry;
-    if (record.type === 'RemoveTopicRecord') deletion = entry;
+    if (record.type === 'TopicDeletionRecord' && !record.mark) mark = entry;
+    if (record.type === 'RemoveTopicRecord') [deletion, mark] = [mark ?? entry, undefined];
     if (record.type === 'TopicRecord') [creation, partitions] = [entry, 0];
     if (record.type === 'PartitionRecord' && cause.id === creation?.cause.id)
       [partitions, replicas] = [partitions + 1, record.replicas.length];

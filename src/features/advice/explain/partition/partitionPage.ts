@@ -63,7 +63,9 @@ export function printPartition(printer: ExplainPrinter, answer: PartitionAnswer)
         : ['Broker {0} is still listed as the leader, but does not answer:', leader],
     );
     if (answer.writes.outcome === 'deleting') printer.printText(deletionText(topic), indent);
-    for (const each of diagnosisOf('no-leader')) printCauses(printer, each);
+    // The lines below name this cause, which no trial can remove.
+    const hasOwnCause = leader === noLeader && removedFromReplicas(partition).length > 0;
+    for (const each of diagnosisOf('no-leader')) if (each.causes.length > 0 || !hasOwnCause) printCauses(printer, each);
     if (answer.writes.outcome !== 'deleting')
       for (const line of offlineLines(answer, offline)) printer.printText(line, indent);
   }
@@ -138,7 +140,7 @@ function* offlineLines(answer: PartitionAnswer, offline: OfflineStatus): Iterabl
   }
   if (!hasController) yield noControllerText(answer);
   yield* lastIsrLines(answer, offline);
-  const removed = partition.isr.filter((id) => !partition.replicas.includes(id));
+  const removed = removedFromReplicas(partition);
   if (removed.length > 0)
     yield [
       'A cancelled reassignment has removed the replica of {0}. While that broker runs, every election fails.',
@@ -160,6 +162,11 @@ function* offlineLines(answer: PartitionAnswer, offline: OfflineStatus): Iterabl
   }
   if (next) yield* nextLeaderTexts(next, answer);
   else if (next === null) yield ['The partition stays offline until you act.'];
+}
+
+/** The brokers that are in the ISR, although a cancelled reassignment has removed their replicas. */
+function removedFromReplicas({ isr, replicas }: PartitionAnswer['partition']): readonly number[] {
+  return isr.filter((id) => !replicas.includes(id));
 }
 
 function* lastIsrLines({ partition, copy }: PartitionAnswer, { lastInIsr, mayLead }: OfflineStatus): Iterable<Phrase> {
