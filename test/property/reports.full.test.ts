@@ -1,11 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isLong } from '../long';
-import { fixedPlays, play } from './sentences/fixedPlays';
+import { fixedPlays } from './sentences/fixedPlays';
 import { Court, type Output, type Scene } from './sentences/judge';
 import { outputs } from './sentences/outputs';
 import { type Play, scenesOf } from './sentences/play';
 import { randomPlays } from './sentences/randomPlays';
+import { play } from './sentences/steps';
 
 async function scenesIn(played: Play): Promise<Scene[]> {
   const scenes: Scene[] = [];
@@ -24,6 +25,9 @@ async function expectTrueSentences(played: Play, courts: readonly Court[]): Prom
     }
 }
 
+const faultsIn = (output: Output, scene: Scene, text: string, subject?: string) =>
+  new Court(output).faultsOf([{ text, subject }], scene);
+const lastSceneIn = async (played: Play) => (await scenesIn(played)).at(-1)!;
 const newCourts = () => Object.values(outputs).map((output) => new Court(output));
 
 describe('the judges find known faults of the report', () => {
@@ -84,9 +88,6 @@ describe('the judges find known faults of the report', () => {
 });
 
 describe('the judges find known faults of status and the ledger', () => {
-  const faultsIn = (output: Output, scene: Scene, text: string) => new Court(output).faultsOf([{ text }], scene);
-  const lastSceneIn = async (played: Play) => (await scenesIn(played)).at(-1)!;
-
   test.each([
     ['kafka-configs --alter --topic b --add-config max.message.bytes=10', /^Refusing all writes, .* 10 bytes: b-0\.$/m],
     ['fault fill-disk 2', /^Fault: full-disk 2/m],
@@ -130,6 +131,41 @@ describe('the judges find known faults of status and the ledger', () => {
       'Broker 3 does not fetch, but is in the ISR of 2 partitions. Writes with acks=all wait until it leaves the ISR.',
     ];
     for (const line of lines) expect(await faultsIn(outputs.status, scene, line)).toEqual([`false: ${line.trim()}`]);
+  });
+});
+
+describe('the judges find known faults of explain', () => {
+  test.each([
+    {
+      steps: 'fault delay 2 clients 1m; explain',
+      wrong: 'kafka-lab finds nothing that fails now.',
+      right: 'Clients on this computer cannot reach broker 2: the link is so slow that requests time out.',
+    },
+    {
+      steps:
+        'broker stop 3; kafka-topics --delete --topic b; broker start 3; clock advance 1m; produce b x; explain b-0',
+      wrong: 'Before that, a topic with this name was deleted because broker 3 started.',
+      right: /was deleted by kafka-topics \S+ \S+ --delete --topic b\./,
+    },
+    {
+      steps: 'broker restart 2; broker stop 1; explain',
+      wrong: 'The preferred leader runs, but does not lead in 2 partitions:',
+      right: 'The preferred leader runs, but does not lead in 1 partition:',
+    },
+    {
+      steps: 'fault slow-follower 3; produce b x --acks 1; clock advance 1m; explain b-0',
+      wrong: 'Consumers cannot read 2 records of b-0 that the whole ISR has: the high watermark stands at offset 0.',
+      right: 'Consumers cannot read 1 record of b-0',
+    },
+    {
+      steps: 'produce b x; broker kill 3; explain b-0',
+      wrong: 'If you only wait, you lose 1 record after an acknowledgement (b-0).',
+      right: 'Still in the ISR, but not keeping up: broker 3.',
+    },
+  ])('$wrong', async ({ steps, wrong, right }) => {
+    const scene = await lastSceneIn(play(steps, { profile: '2.8-zk' }));
+    expect(scene.now.result.out).toMatch(right);
+    expect(await faultsIn(outputs.explain, scene, wrong, 'b-0')).toEqual([`false: ${wrong}`]);
   });
 });
 

@@ -1,37 +1,22 @@
 import type { Play } from './play';
+import {
+  commit,
+  configure,
+  eachOf,
+  faultsOfLeader,
+  fill,
+  forGroups,
+  grow,
+  play,
+  read,
+  reassign,
+  send,
+  settings,
+  stream,
+  unclean,
+} from './steps';
 
-const unclean = 'unclean.leader.election.enable=true';
-const settings = (...lines: string[]) => lines.map((line) => `--broker-config ${line}`).join(' ');
-const forGroups = (...lines: string[]) =>
-  settings(
-    'offsets.topic.num.partitions=1',
-    'transaction.state.log.num.partitions=1',
-    'group.initial.rebalance.delay.ms=0',
-    ...lines,
-  );
-const read = (count: number) =>
-  `kafka-console-consumer --topic b --group g --from-beginning --timeout-ms 9000 --max-messages ${count}`;
-const commit = (group: string, offset: number) =>
-  `kafka-consumer-groups --group ${group} --topic b --reset-offsets --to-offset ${offset} --execute`;
-const grow = (topic: string) => `kafka-topics --alter --topic ${topic} --partitions 2`;
-const send = (...lines: string[]) => ['kafka-console-producer --topic b', ...lines].join(' --producer-property ');
-const stream = (setting: string, rate = 10, count = rate) =>
-  `kafka-producer-perf-test --topic b --num-records ${count} --throughput ${rate} --payload-monotonic ` +
-  `--command-property ${setting}`;
-const faultsOfLeader = ['fault pause 2', 'broker kill 2', 'fault cut 2 clients', 'fault delay 2 clients 10m'];
-const eachOf = <T>(items: readonly T[], step: (item: T) => string) => items.map(step).join(';');
-const reassign = (file: string) => `kafka-reassign-partitions --execute --reassignment-json-file ${file}`;
-const fill = (topic: string) =>
-  `kafka-producer-perf-test --topic ${topic} --num-records 30 --record-size 100000 --throughput -1`;
-const configure = (topic: string, setting: string) => `kafka-configs --alter --topic ${topic} --add-config ${setting}`;
-
-/** @param steps one on each line, or with semicolons between them */
-export const play = (steps: string, setUp: Partial<Play> = {}): Play => ({
-  ...{ profile: '4.3-kraft', partitions: 1, config: 'min.insync.replicas=2', ...setUp },
-  steps: steps.split(/\s*[;\n]\s*/),
-});
-
-/** They produce the kinds of sentence that random plays seldom or never meet. */
+/** Together they produce each kind of sentence, so that this does not depend on a seed. */
 export const fixedPlays: Readonly<Record<string, Play>> = {
   'nodes come and go': play(`broker add; broker add; broker remove 4 5; undo; broker remove 4
     broker restart 1 2; broker restart 3; broker stop 1 2; broker start 1 2 --no-wait; clock advance 5s
@@ -66,13 +51,14 @@ export const fixedPlays: Readonly<Record<string, Play>> = {
   ),
   'one partition recovers': play(
     `broker stop 1; broker start 1 --no-wait; clock advance 1m; fault slow-follower 1; produce a x#; clock advance 1m
-    fault clear; broker stop 1 2 3; broker start --all`,
+    fault clear; broker stop 1 2 3; broker start --all; explain`,
     { init: '--broker-config auto.leader.rebalance.enable=false' },
   ),
   'brokers cannot join': play(`fault cut 1 controllers; fault cut 2 controllers; clock advance 1m
     broker kill 1 2 --after 1s; broker start 1 2 --after 2s; clock advance 3s
     broker kill 1 --after 1s; broker start 1 --after 2s; clock advance 3s`),
-  'copies take time': play(`replication catch-up --rate 10kB; broker stop 3; ${fill('b')}; broker start 3; settle
+  'copies take time': play(`replication catch-up --rate 10kB; broker stop 3; ${fill('b')}; broker start 3
+    explain; explain b-0; settle
     ${reassign('move-b.json')} --throttle 100000; settle`),
   'a report is full': play(
     `replication load a; clock advance 1s; replication load --off; ${configure('a', 'retention.ms=1')}; clock advance 6m
@@ -88,7 +74,12 @@ export const fixedPlays: Readonly<Record<string, Play>> = {
     broker start 2; broker start 1; fault slow-follower 1 2 3; fault cut 1 2; fault clear 9`,
     { partitions: 7, init: forGroups() },
   ),
-  'a cluster is empty': play('clock advance 1s', { partitions: 0, init: '--empty' }),
+  'a cluster is empty': play('clock advance 1s; explain', { partitions: 0, init: '--empty' }),
+  'a cluster with ZooKeeper is empty': play('clock advance 1s; explain', {
+    partitions: 0,
+    init: '--empty',
+    profile: '3.9-zk',
+  }),
   'a cluster is too small': play('clock advance 1s; produce c x#', {
     partitions: 0,
     init: `--brokers 1 ${settings('offsets.topic.replication.factor=3', 'transaction.state.log.replication.factor=3')}`,
@@ -116,7 +107,7 @@ export const fixedPlays: Readonly<Record<string, Play>> = {
   'a commit is lost': play(
     `produce b x# y# z#; ${commit('g', 1)}; broker stop 3; ${commit('g', 2)}
     ${configure('__consumer_offsets', unclean)}
-    broker stop 1 2; broker start 3; broker start 1 2`,
+    broker stop 1 2; explain __consumer_offsets-0; broker start 3; broker start 1 2`,
     { profile: '3.9-zk', init: forGroups() },
   ),
   'a leader is stale': play(
@@ -134,10 +125,11 @@ export const fixedPlays: Readonly<Record<string, Play>> = {
     init: `--brokers 4 ${settings('advertised.listeners=PLAINTEXT://nowhere:{port}')}`,
   }),
   'moves wait': play(
-    `replication load a; clock advance 1s; broker add; fault slow-follower 4; ${reassign('spread-a.json')}`,
+    `replication load a; clock advance 1s; broker add; fault slow-follower 4; ${reassign('spread-a.json')}
+    explain a-0`,
     { partitions: 5 },
   ),
-  'racks are shared': play(`broker add --rack other`, { partitions: 7, init: settings('broker.rack=one') }),
+  'racks are shared': play('broker add --rack other; explain a', { partitions: 7, init: settings('broker.rack=one') }),
   'many commands are due': play(
     `broker start 1 --after 1s; clock advance 2s
     ${eachOf([1, 2, 3, 4, 5, 6, 7], (each) => `fault clear --after ${each}m`)}`,
@@ -165,5 +157,93 @@ export const fixedPlays: Readonly<Record<string, Play>> = {
   'a topic with a loss is deleted': play(
     `fault slow-follower 3; produce b x# --acks 1; produce b y# --acks 0; broker kill 2; clock advance 1m
     kafka-topics --delete --topic b`,
+  ),
+  'the high watermark stands still': play(
+    'fault slow-follower 3; produce b x# --acks 1; clock advance 1m; explain b-0; explain',
+    { profile: '2.8-zk' },
+  ),
+  'a consumer has read lost records': play(
+    `produce b x# y#; ${read(2)}; ${commit('h', 1)}; clock advance 1s; fault power-off 2 3
+    broker start 2 3; explain b-0
+    produce b z#; clock advance 1s; fault power-off 2 3; broker start 2 3; explain b-0`,
+    { profile: '3.9-zk', init: forGroups('offsets.topic.replication.factor=1') },
+  ),
+  'a transaction hangs': play(
+    `${configure('b', 'flush.messages=2')}; produce b x# y# --transactional-id pay; fault power-off 2 3
+    clock advance 30s; broker start 2 3; explain b-0`,
+    { init: forGroups(), profile: '3.9-zk' },
+  ),
+  'a topic is deleted and comes back': play(
+    `broker stop 3; kafka-topics --delete --topic b; explain b-0; broker start 3; clock advance 1m
+    produce b x#; explain b-0`,
+    { profile: '3.9-zk' },
+  ),
+  'a partition has one replica': play(
+    `kafka-topics --create --topic c --replica-assignment 1,2 --config min.insync.replicas=2; explain c-0; explain c
+    broker stop 1; explain c-0`,
+  ),
+  'links are slow or cut': play(
+    `produce b x#; fault delay 2 200ms; explain b-0; fault clear; fault cut 2 3; explain b-0; fault clear
+    fault cut 3 clients; explain b; fault clear; fault cut 3 controllers; explain b-0; fault clear
+    fault cut 2 clients; explain b-0; explain`,
+  ),
+  'the ISR cannot change': play(
+    `broker stop 1 2; zookeeper stop; explain a-0; zookeeper start; broker stop 3; zookeeper stop; explain a-0`,
+    { profile: '3.9-zk' },
+  ),
+  'retention has rules': play(
+    `produce b x#; ${configure('b', 'retention.ms=-1')}; explain b
+    ${configure('b', 'cleanup.policy=compact')}; explain b-0
+    produce a x# y#; ${configure('a', 'retention.bytes=1')}; explain a-0`,
+  ),
+  'many causes meet': play(
+    'kafka-topics --create --topic c --replica-assignment 1,2,3,4,5,6; broker stop 1 2 3 4 5; explain',
+    { init: '--brokers 6' },
+  ),
+  'a broker catches up': play('replication catch-up 30s; broker stop 1 2; broker start 1; explain'),
+  'an unclean election is due': play(
+    `broker stop 3; produce b x#; broker stop 2; broker start 3; ${configure('b', unclean)}; explain b-0`,
+    { profile: '3.9-kraft' },
+  ),
+  'the controller is out of reach': play(
+    `fault slow-follower 3; controller kill 101; explain b-0; clock advance 5s; fault clear; fault pause 3
+    clock advance 5s; fault cut 2 controllers; clock advance 5s; explain b-0; explain a-0`,
+  ),
+  'an election fails': play('broker stop 2; broker start 2; fault cut 3 controllers; explain b-0; explain', {
+    profile: '3.9-kraft',
+  }),
+  'a move is cancelled': play(
+    `kafka-topics --create --topic c --replica-assignment 2; fault slow-follower 1; produce c x#
+    ${reassign('move-c.json')}
+    broker restart 2; explain; broker stop 2; kafka-reassign-partitions --cancel --reassignment-json-file move-c.json
+    broker start 2; explain c-0; explain`,
+    { profile: '2.8-zk' },
+  ),
+  'a successor is out of reach': play('produce b x#; explain; fault cut 3 clients; explain b'),
+  'a leader returns': play('broker stop 3; broker kill 2; broker start 2 --no-wait; explain b-0'),
+  'a throttle holds a move': play(`${fill('b')}; ${reassign('move-b.json')} --throttle 1000; explain`),
+  'a throttle holds a follower': play(
+    `${configure('b', 'follower.replication.throttled.replicas=*')}
+    kafka-configs --alter --broker 3 --add-config follower.replication.throttled.rate=1
+    broker stop 3; ${fill('b')}; broker start 3; explain b-0`,
+    { init: settings('replica.fetch.max.bytes=1') },
+  ),
+  'a new leader is not told': play(
+    `kafka-topics --create --topic c --replica-assignment 3; broker stop 3; fault cut 1 3; broker start 3; explain c-0`,
+    { profile: '3.9-zk' },
+  ),
+  'a loss repeats': play(
+    `kafka-topics --create --topic c --replica-assignment 2; ${commit('h', 0, 'c')}; produce c x#
+    ${commit('h', 1, 'c')}; fault power-off 2; broker start 2; produce c y#; clock advance 1s
+    fault power-off 2; broker start 2; explain c-0`,
+    { init: forGroups() },
+  ),
+  'the cleaner is off': play(`produce b x#; ${configure('b', 'cleanup.policy=compact')}; explain b-0`, {
+    profile: '3.9-zk',
+    init: settings('log.cleaner.enable=false'),
+  }),
+  'a slow follower holds a segment': play(
+    `${configure('b', 'retention.ms=1000')}; fault slow-follower 3; produce b x# --acks 1
+    clock advance 2s; explain b-0`,
   ),
 };

@@ -24,11 +24,14 @@ export interface Statement {
   readonly text: string;
   /** The partition, broker or record that the line's place on the screen names. */
   readonly subject?: string | undefined;
+  /** Those of the fix that the line is about. */
+  readonly commands?: readonly string[];
 }
 
 export interface Hearing extends Scene {
   readonly line: string;
   readonly subject: string;
+  readonly commands: readonly string[];
   /** All lines of this output. */
   readonly lines: readonly string[];
 }
@@ -54,8 +57,10 @@ export function judge<const Values extends readonly unknown[]>(
   return { values, holds } as unknown as Judge;
 }
 
+const nextSentence = textLike('(?=.)');
+
 /** The template only introduces another sentence, as "Risk: {0}" does. That one must follow, and goes to its judge. */
-export const introduction = judge([textLike('(?=.)')], () => true);
+export const introduction = judge([nextSentence], () => true);
 
 export type Judges = Readonly<Record<string, Judge>>;
 
@@ -64,7 +69,9 @@ export interface Output {
   /** See `kindsIn`. */
   readonly sources: readonly string[];
   readonly judges: Judges;
-  /** The templates in the sources that need no judge here, by the reason. A play that prints one fails. */
+  /** The judges of another output, whose sentences this one repeats. */
+  readonly borrowed?: Judges;
+  /** The templates in the sources that need no judge here, by the reason. A play fails if it prints one on its own. */
   readonly exempt: Readonly<Record<string, readonly string[]>>;
   /** What is false in the output after a command, or missing. */
   readonly faultsOf: (court: Court, scene: Scene) => Promise<string[]>;
@@ -73,6 +80,11 @@ export interface Output {
 /** The reason for a kind whose data a judge of property/claims tests. */
 export const claim = (kind: ClaimKind): string => `property/claims tests that ${kind}`;
 
+/** The search only reads this kind, so that the plays must produce it. The named judge tries its data on a copy. */
+export function judgedBy(_name: ClaimKind | 'property/mixed', ...values: Value<unknown>[]): Judge {
+  return judge(values, () => true);
+}
+
 /** The judges of one output, and the kinds that they have decided. */
 export class Court {
   readonly decided = new Set<string>();
@@ -80,7 +92,7 @@ export class Court {
   private readonly parts;
 
   constructor(readonly output: Output) {
-    const entries = Object.entries(output.judges);
+    const entries = Object.entries({ ...output.borrowed, ...output.judges });
     this.sentences = entries.flatMap(([kind, each]) =>
       each === partOfValue ? [] : { kind, ...each, pattern: new RegExp(patternOf(kind, each.values), 'y') },
     );
@@ -93,7 +105,7 @@ export class Court {
   async faultsOf(statements: readonly Statement[], scene: Scene): Promise<string[]> {
     const faults: string[] = [];
     const lines = statements.map(({ text }) => text);
-    for (const { text: line, subject = '' } of statements) {
+    for (const { text: line, subject = '', commands = [] } of statements) {
       for (let at = 0; at < line.length; ) {
         const found = this.longestAt(line, at);
         if (!found && !' ,;:.'.includes(line[at]!)) {
@@ -103,7 +115,7 @@ export class Court {
         at += found?.text.length ?? 1;
         if (!found) continue;
         const values = found.values.map(({ read }, index) => read(found.texts[index] ?? ''));
-        const verdict = await found.holds({ ...scene, line, subject, lines }, ...(values as never[]));
+        const verdict = await found.holds({ ...scene, line, subject, commands, lines }, ...(values as never[]));
         if (verdict === false) faults.push(`false: ${found.text.trim()}`);
         if (verdict === undefined) continue;
         this.decided.add(found.kind);
@@ -129,7 +141,8 @@ export class Court {
 /** The first letter may be a capital. A placeholder that stands twice has the same value twice. */
 function patternOf(kind: string, values: readonly Value<unknown>[]): string {
   const seen = new Set<string>();
-  return kind
+  // What an introduction introduces reaches to the end of the sentence.
+  return (values[0] === nextSentence ? kind.replace(/\.$/, '') : kind)
     .replaceAll(/[^\w {}]/g, '\\$&')
     .replace(/^[a-z]/, (letter) => `[${letter}${letter.toUpperCase()}]`)
     .replaceAll(/\{(\d)\}/g, (_, index: string) => {

@@ -21,6 +21,8 @@ export interface Partition {
   readonly replicas: readonly number[];
   readonly isr: readonly number[];
   readonly elr: readonly number[];
+  /** False if no broker surely knows it, or its topic is being deleted. Then `status` gives its leader and ISR. */
+  readonly isDescribed: boolean;
   readonly configuredMinIsr: number;
   /** The number that acks=all needs in this release. */
   readonly minIsr: number;
@@ -165,7 +167,7 @@ export class Moment {
   }
 
   async eventsSince(earlier: Moment, option: '--all' | '' = '--all'): Promise<readonly Event[]> {
-    const lastOffset = (await earlier.data('events --all')).at(-1).offset;
+    const lastOffset = (await earlier.data('events --all')).at(-1)?.offset ?? -1;
     return (await this.data(`events ${option}`)).filter(({ offset }) => offset > lastOffset);
   }
 
@@ -223,11 +225,13 @@ export class Moment {
     const { strictMinIsr } = profiles[status.profile];
     const partitions = status.partitions.map((each): Partition => {
       const { topic, partition: number, replicas, elr, minIsr, logs } = each;
-      const { leader, isr } = (described && describedRow(described, topic, number)) || each;
+      const row = described ? describedRow(described, topic, number) : null;
+      const { leader, isr } = row ?? each;
       const node = this.node(leader);
       const isGone = !node || (!['alive', 'silent'].includes(node.state!) && !isCutOff(node));
       return {
         ...{ name: `${topic}-${number}`, topic, number, replicas, isr: isr.toSorted(), elr, logs },
+        isDescribed: row !== null,
         listedLeader: leader,
         leader: isGone ? null : leader,
         configuredMinIsr: minIsr,
@@ -240,7 +244,7 @@ export class Moment {
 
 const isCutOff = ({ process, state }: Node): boolean => process === 'running' && state !== 'joining';
 
-/** Undefined for a topic that is being deleted. */
+/** Null for a topic that is being deleted. */
 function describedRow(text: string, topic: string, number: number) {
   const row = new RegExp(`Topic: ${topic}\tPartition: ${number}\tLeader: (\\w+)\t.*?Isr: ([\\d,]*)`).exec(text);
   return row && { leader: row[1] === 'none' ? null : Number(row[1]), isr: idsIn(row[2]!) };

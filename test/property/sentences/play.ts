@@ -28,6 +28,7 @@ const files = {
   'impatient.properties': 'request.timeout.ms=1000\ndefault.api.timeout.ms=1000',
   'move-b.json': plan('b', 1, [2, 1]),
   'move-a.json': plan('a', 7, [1, 2]),
+  'move-c.json': plan('c', 1, [3, 1]),
   'spread-a.json': plan('a', 5, [1, 2, 4]),
   'delete-b.json': JSON.stringify({ version: 1, partitions: [{ topic: 'b', partition: 0, offset: 2 }] }),
   'broker-5.properties':

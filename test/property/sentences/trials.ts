@@ -72,12 +72,16 @@ export async function isActiveController(now: Moment, id: number, epoch?: number
   return new RegExp(`^LeaderId:\\s+${id}\nLeaderEpoch:\\s+${epoch ?? '\\d+'}$`, 'm').test(out);
 }
 
-/** The partitions that a filter of `kafka-topics --describe` lists. Undefined if no broker surely knows them. */
-export async function listedBy(now: Moment, filter: string): Promise<readonly Partition[] | undefined> {
-  if (!now.server) return undefined;
-  const { out } = await now.ask(`kafka-topics ${now.server} --describe --${filter}-partitions`);
-  return now.allPartitions.filter(({ topic, number }) => out.includes(`Topic: ${topic}\tPartition: ${number}\t`));
+/** The partitions that a filter of `kafka-topics --describe` lists. @param has decides those that it cannot describe */
+export async function listedBy(now: Moment, filter: string, has: (partition: Partition) => boolean) {
+  const out = now.server ? (await now.ask(`kafka-topics ${now.server} --describe --${filter}-partitions`)).out : '';
+  return now.allPartitions.filter((each) =>
+    each.isDescribed ? out.includes(`Topic: ${each.topic}\tPartition: ${each.number}\t`) : has(each),
+  );
 }
+
+export const underReplicated = (now: Moment) =>
+  listedBy(now, 'under-replicated', ({ isr, replicas }) => isr.length < replicas.length);
 
 /** Whether a write with acks=all waits in a partition that has this follower in its ISR. */
 export async function holdsUpWrites(now: Moment, id: number): Promise<Verdict> {

@@ -11,7 +11,7 @@ export async function lostBeyond(one: Moment, other: Moment): Promise<readonly W
 }
 
 /** Longer than two periodic checks of the controller, which may hold an unclean election, ms. */
-const restMs = 12 * 60_000;
+export const restMs = 12 * 60_000;
 
 /** A record counts as lost only when its last follower truncates it, so the cluster comes to rest. */
 const atRestAfter = async (now: Moment, offer: string) => (await now.after(offer)).later(restMs);

@@ -1,6 +1,6 @@
 import { type Hearing, type Judges, judge, partOfValue } from '../judge';
 import { isInternal, type Moment, type Partition } from '../moment';
-import { happensIn, hasNoLeader, holdsForAll, lacksReplicas, listedBy, refuses } from '../trials';
+import { happensIn, hasNoLeader, holdsForAll, lacksReplicas, refuses, underReplicated } from '../trials';
 import {
   command,
   duration,
@@ -112,9 +112,7 @@ export const partitionJudges: Judges = {
     named.is(now.allPartitions.filter((each) => isInternal(each) && (hasNoLeader(each) || refuses(each)))),
   ),
   'Under-replicated: {0} of {1} partitions.': judge([number, number], async ({ now }, count, total) => {
-    const listed =
-      (await listedBy(now, 'under-replicated')) ??
-      now.partitions.filter(({ isr, replicas }) => isr.length < replicas.length);
+    const listed = await underReplicated(now);
     return listed.filter((each) => !isInternal(each)).length === count && now.partitions.length === total;
   }),
   'With other replicas: {0}.': judge([partitions], ({ before, now }, named) =>

@@ -3,9 +3,10 @@ import { type Hearing, type Judges, judge } from '../judge';
 import { hasNoLeader, leaderLog } from '../trials';
 import { clause, command, number, partitionName, textLike, time, word } from '../values';
 
-/** The group and the partition that the line is about. */
-function placeOf({ now, line }: Hearing) {
-  return { group: /[Gg]roup (\w+)/.exec(line)![1]!, partition: now.partition(/\w+-\d+/.exec(line)![0]) };
+/** The group and the partition that the line, or the nearest one above it, is about. */
+function placeOf({ now, line, lines }: Hearing) {
+  const named = lines.slice(0, lines.indexOf(line) + 1).findLast((each) => /[Gg]roup \w+ .*\w-\d/.test(each))!;
+  return { group: /[Gg]roup (\w+)/.exec(named)![1]!, partition: now.partition(/\w+-\d+/.exec(named)![0]) };
 }
 
 const rowOf = (hearing: Hearing) => {

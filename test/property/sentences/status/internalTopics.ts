@@ -1,13 +1,13 @@
 import { commits, transacts } from '../clients';
 import { type Hearing, introduction, type Judges, judge, partOfValue } from '../judge';
 import type { Moment, Partition } from '../moment';
-import { hasNoLeader, holdsForAll, refuses } from '../trials';
+import { hasNoLeader, holdsForAll, refuses, runs } from '../trials';
 import { command, counted, listOf, number, otherSentence, partitionList, textLike, word } from '../values';
 
 const partitionsOf = (now: Moment, topic: string) => now.allPartitions.filter((each) => each.topic === topic);
 
 /** No client may write to Kafka's own topics, so this follows from the states of the brokers in the ISR. */
-function isBlocked(now: Moment, partition: Partition): boolean {
+export function isBlocked(now: Moment, partition: Partition): boolean {
   const isSlow = (id: number) =>
     now.stored.faults.some(({ kind, target }) => `${kind} ${target}` === `slow-follower ${id}`);
   const hangs = (id: number) => now.node(id).state !== 'alive' || (id !== partition.leader && isSlow(id));
@@ -15,7 +15,7 @@ function isBlocked(now: Moment, partition: Partition): boolean {
 }
 
 async function settingOf(now: Moment, name: string): Promise<string | undefined> {
-  const { out } = await now.ask(`kafka-configs ${now.server} --describe --all --broker ${now.brokers[0]!.id}`);
+  const { out } = await now.ask(`kafka-configs ${now.server} --describe --all --broker ${now.brokers.find(runs)!.id}`);
   return new RegExp(`^  ${name}=(\\S*)`, 'm').exec(out)?.[1];
 }
 
@@ -32,7 +32,7 @@ export const grownTopicJudges: Judges = {
     hasGrown,
 };
 
-const outage = textLike('groups cannot commit|transactions cannot start');
+const outage = textLike('groups cannot commit|transactions cannot start|writes with acks=all fail');
 
 /** Whether the partitions have the layout, and the first one fails when its last replica stops. */
 async function failsWithOneBroker({ now }: Hearing, named, hasLayout: (partition: Partition) => boolean) {
@@ -105,11 +105,13 @@ export const internalTopicJudges: Judges = {
   ),
   'Replicas of {0} share a rack, although another rack has none. One failed rack takes them together.': judge(
     [partitionList],
-    ({ now }, named) => {
+    ({ now, lines }, named) => {
       const rackCount = new Set(now.brokers.map(({ rack }) => rack)).size;
       const sharesRack = ({ replicas }: Partition) =>
         new Set(replicas.map((id) => now.node(id).rack)).size < Math.min(replicas.length, rackCount);
-      return named.is(partitionsOf(now, now.partition(named.names[0]!).topic).filter(sharesRack));
+      const first = now.partition(named.names[0]!);
+      const isPageOfPartition = lines[0]!.startsWith(`${first.name}: leader`);
+      return named.is((isPageOfPartition ? [first] : partitionsOf(now, first.topic)).filter(sharesRack));
     },
   ),
 };

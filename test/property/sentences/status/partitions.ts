@@ -1,7 +1,7 @@
 import { isServed } from '../clients';
 import { type Hearing, type Judges, judge, type Verdict } from '../judge';
 import { isInternal, type Moment, type Partition } from '../moment';
-import { hasNoLeader, holdsForAll, lacksReplicas, listedBy } from '../trials';
+import { hasNoLeader, holdsForAll, listedBy, underReplicated } from '../trials';
 import { counted, number, otherSentence } from '../values';
 
 /** The partitions that a line of the summary counts. */
@@ -11,10 +11,9 @@ const isCounted =
     isInternal(each) === line.startsWith("Kafka's own");
 const countedIn = (hearing: Hearing) => hearing.now.allPartitions.filter(isCounted(hearing));
 
-/** @param has decides where no broker can answer the tool */
 const countOf = (filter: string, has: (partition: Partition) => boolean) =>
   judge([number], async (hearing, count) => {
-    const listed = (await listedBy(hearing.now, filter)) ?? hearing.now.allPartitions.filter(has);
+    const listed = await listedBy(hearing.now, filter, has);
     return listed.filter(isCounted(hearing)).length === count;
   });
 
@@ -27,7 +26,7 @@ async function lostIn(now: Moment, partitions: readonly Partition[]): Promise<nu
 /** One partition of each topic and leader stands for the others in the trial. */
 async function isAllWell({ now }: Hearing): Promise<Verdict> {
   const { partitions } = now;
-  const lacking = (await listedBy(now, 'under-replicated')) ?? partitions.filter(lacksReplicas);
+  const lacking = await underReplicated(now);
   if (!lacking.every(isInternal) || partitions.some((each) => each.leader !== each.replicas[0])) return false;
   const samples = new Map(partitions.map((each) => [`${each.topic} ${each.leader}`, each.name]));
   return holdsForAll([...samples.values()], async (name) => (await now.write(name)) === 'confirmed');
