@@ -3,6 +3,7 @@ import type { Sentence } from '../../../base/text/korean/sentences';
 import { offering, type Phrase } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
 import type { DueCause } from '../../../sim/model/causes';
+import { noLeader } from '../../../sim/model/cluster';
 import { copyEndMs } from '../../../sim/model/copyRate';
 import { isBroker, isDownWithSession } from '../../../sim/model/liveness';
 import type { ClusterView, DueEvent } from '../../../sim/model/turn';
@@ -61,9 +62,11 @@ export function pendingFindings(view: ClusterView, clockMode: ClockMode): readon
 
 function isAwaited(view: ClusterView, { cause }: DueEvent): boolean {
   if (cause.rule !== 'caught-up') return cause.rule in awaitedTimers;
-  // Every follower of a new leader has this timer, also one that is in sync.
-  const [outOfSync] = view.partitionsOnBroker(cause.node.id, 'out-of-sync');
-  return outOfSync !== undefined;
+  // Every follower of a new leader has this timer, also one that is in sync. Without a leader, time does not help.
+  for (const partitions of view.partitionsOnBroker(cause.node.id, 'out-of-sync')) {
+    if (partitions.some(({ leader }) => leader !== noLeader)) return true;
+  }
+  return false;
 }
 
 function awaitedFinding(view: ClusterView, timers: readonly DueEvent[]): Finding {

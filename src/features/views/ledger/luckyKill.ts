@@ -2,6 +2,7 @@ import type { Phrase } from '../../../base/text/phrase';
 import { PastLogs } from '../../../sim/log/pastLogs';
 import type { Topic } from '../../../sim/model/cluster';
 import type { ReplicaLog } from '../../../sim/model/log';
+import type { ClusterRecord } from '../../../sim/model/records';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 
 /** What the history has said about a partition so far. */
@@ -15,9 +16,7 @@ interface Replication {
 
 /** Says why acks=1 lost nothing when a leader was killed. Undefined if no such leader had followers that kept up. */
 export function whyKillLostNothing(view: StoredCluster, { topicId }: Topic): Phrase | undefined {
-  const kills = [...view.past.records({ type: 'NodeProcessRecord' })].filter(
-    ({ record }) => record.type === 'NodeProcessRecord' && record.process === 'killed' && !record.hasLostPower,
-  );
+  const kills = [...view.past.records({ type: 'NodeProcessRecord' })].filter(({ record }) => isKill(record));
   if (kills.length === 0) return undefined;
   const partitions = new Map<number, Replication>();
   const entries = [...view.past.records({ topicId, lastOffset: kills.at(-1)!.offset }), ...kills];
@@ -26,7 +25,7 @@ export function whyKillLostNothing(view: StoredCluster, { topicId }: Topic): Phr
   for (const { record } of entries.sort((one, other) => one.offset - other.offset)) {
     logs.apply(record);
     if (record.type === 'PartitionRecord') partitions.set(record.partitionId, { ...record, hasAcksOne: false });
-    if (record.type === 'NodeProcessRecord') {
+    if (record.type === 'NodeProcessRecord' && isKill(record)) {
       const led = [...partitions.values()].filter(({ leader, hasAcksOne }) => leader === record.id && hasAcksOne);
       if (led.length > 0)
         lastLucky = led.every((each) => haveFollowersAll(each, logs.of(each))) ? record.id : undefined;
@@ -45,6 +44,10 @@ export function whyKillLostNothing(view: StoredCluster, { topicId }: Topic): Phr
     lastLucky,
     'kafka-lab replication stepwise',
   ];
+}
+
+function isKill(record: ClusterRecord): boolean {
+  return record.type === 'NodeProcessRecord' && record.process === 'killed' && !record.hasLostPower;
 }
 
 function haveFollowersAll({ leader, isr }: Replication, logs: ReadonlyMap<number, ReplicaLog>): boolean {

@@ -4,6 +4,7 @@ import { partitionText } from '../../../../base/protocol/topicPartition';
 import { printEnvelope } from '../../../../base/text/envelope';
 import type { Phrase } from '../../../../base/text/phrase';
 import { type Partition, type Topic, targetReplicas } from '../../../../sim/model/cluster';
+import { isHeartbeating } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { CliContext } from '../../../common/command/context';
 import { userLanguage } from '../../../common/command/language';
@@ -101,7 +102,9 @@ function addressRisks(view: StoredCluster, partitions: readonly Partition[]): re
   const successorOf = ({ leader, replicas, isr }: Partition) =>
     replicas.find((id) => id !== leader && isr.includes(id));
   return [...groupBy(partitions, successorOf)].flatMap(([id, group]): LayoutRisk[] => {
-    const [reason] = id !== undefined && view.node(id)?.process === 'running' ? unreachableBroker(view, id) : [];
+    // Without heartbeats, the broker soon leaves the ISR, and another one takes over.
+    const successor = id === undefined ? undefined : view.node(id);
+    const [reason] = successor && isHeartbeating(successor) ? unreachableBroker(view, successor.id) : [];
     if (!reason) return [];
     const names = group.map(partitionText);
     const text: Phrase = [

@@ -1,7 +1,7 @@
 import type { Address } from '../../../../base/protocol/network';
 import { Addresses } from '../../../../sim/model/addresses';
 import type { ClusterNode } from '../../../../sim/model/cluster';
-import { isStillStarting } from '../../../../sim/model/linkedNodes';
+import { isOpenToClients, isStillStarting } from '../../../../sim/model/linkedNodes';
 import { addressText } from '../../../../sim/model/listeners';
 import { isBroker } from '../../../../sim/model/liveness';
 import { bootstrapServer } from '../../../../sim/model/ports';
@@ -13,9 +13,10 @@ import type { CliContext } from '../context';
 /** The value of --bootstrap-server in a suggested command: if possible, a running broker that the user reaches. */
 export function suggestedServer(view: StoredCluster): string {
   const addresses = new Addresses(view);
-  const broker = view
+  const running = view
     .nodes()
-    .find((node) => isBroker(node) && node.process === 'running' && !isStillStarting(view, node));
+    .filter((node) => isBroker(node) && node.process === 'running' && !isStillStarting(view, node));
+  const broker = running.find(({ id }) => isOpenToClients(view, id)) ?? running[0];
   const usable =
     broker && addresses.listenersOf(broker).advertised.find((at) => addresses.isUsable(clientLocation(), at));
   return usable ? addressText(usable) : bootstrapServer(view);
