@@ -232,6 +232,21 @@ export const fixedPlays: Readonly<Record<string, Play>> = {
     `kafka-topics --create --topic c --replica-assignment 3; broker stop 3; fault cut 1 3; broker start 3; explain c-0`,
     { profile: '3.9-zk' },
   ),
+  'a fix costs other records': play(
+    `kafka-topics --create --topic c --replica-assignment 1:3 --config ${unclean}; broker stop 3; produce c x#
+    broker stop 1; explain b-0; broker start 1 3; broker stop 2 3; produce c y#; broker stop 1; explain b-0`,
+    { profile: '3.9-zk' },
+  ),
+  'no leader can help a follower': play(
+    'replication catch-up 30s; broker restart 1; broker kill 2 3; clock advance 20s',
+    {
+      profile: '2.8-zk',
+    },
+  ),
+  'the first broker is cut off': play('fault cut 1; explain a; clock advance 10s; broker restart 3', {
+    partitions: 7,
+  }),
+  'a frozen leader does not die': play('produce a x# --acks 1; fault pause 1; broker kill 3', { profile: '2.8-zk' }),
   'a loss repeats': play(
     `kafka-topics --create --topic c --replica-assignment 2; ${commit('h', 0, 'c')}; produce c x#
     ${commit('h', 1, 'c')}; fault power-off 2; broker start 2; produce c y#; clock advance 1s

@@ -9,7 +9,8 @@ import { type Folder, type RunOptions, runAtFixedTime } from './wallClock';
 
 type Answer = Awaited<ReturnType<Folder['run']>>;
 
-type WriteOutcome = 'confirmed' | 'refused' | 'waited';
+/** `late`: it is confirmed, but not at once. */
+type WriteOutcome = 'confirmed' | 'late' | 'refused' | 'waited';
 
 export interface Partition {
   readonly name: string;
@@ -180,7 +181,7 @@ export class Moment {
     return (await this.data(`ledger ${topics}`.trim())).records.filter(({ fate }) => fate === 'lost');
   }
 
-  /** One write of Kafka's producer, without a retry. It has waited if its answer is not there at once. */
+  /** One write of Kafka's producer, without a retry. It waits for at most two seconds. */
   async write(name: string, acks = 'all', broker = this.partition(name).listedLeader) {
     const { topic, number } = this.partition(name);
     const count = this.allPartitions.filter((each) => each.topic === topic).length;
@@ -188,10 +189,15 @@ export class Moment {
     const key = keys.find((each) => partitionOfKey(toBytes(each), count) === number);
     const target = `--bootstrap-server ${this.node(broker ?? this.brokers[0]!.id).address} --topic ${topic}`;
     const producer = `kafka-console-producer ${target} --sync --timeout 0 --property parse.key=true`;
-    const settings = [`acks=${acks}`, 'retries=0', 'enable.idempotence=false', 'request.timeout.ms=1000'];
+    const settings = [`acks=${acks}`, 'retries=0', 'enable.idempotence=false', 'request.timeout.ms=2000'];
     const line = [producer, ...settings, 'max.block.ms=1000'].join(' --producer-property ');
     if (!this.writes.has(line + key)) this.writes.set(line + key, await this.outcomeOf(line, `${key}\tprobe\n`));
     return this.writes.get(line + key)!;
+  }
+
+  /** After an election, the first write may wait for a follower's next fetch. */
+  async takesWrite(name: string, acks = 'all', broker?: number): Promise<boolean> {
+    return ['confirmed', 'late'].includes(await this.write(name, acks, broker));
   }
 
   /** Whether a broker answers Kafka's admin client at its own address. */
@@ -204,7 +210,7 @@ export class Moment {
     const { exitCode, err } = await this.runOnCopy(producer, { input });
     if (exitCode !== 0) return /NotEnoughReplicas|RecordTooLarge/.test(err) ? 'refused' : 'waited';
     const clock = await runAtFixedTime(this.scratch, 'kafka-lab clock show --format json', {});
-    return JSON.parse(clock.out).data.nowMs === this.nowMs || this.hasFault('delay') ? 'confirmed' : 'waited';
+    return JSON.parse(clock.out).data.nowMs === this.nowMs || this.hasFault('delay') ? 'confirmed' : 'late';
   }
 
   private async runOnCopy(line: string, options: RunOptions): Promise<Answer> {

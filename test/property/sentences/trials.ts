@@ -91,7 +91,7 @@ export async function holdsUpWrites(now: Moment, id: number): Promise<Verdict> {
   const outcomes: string[] = [];
   for (const { name } of now.partitions.filter(follows)) {
     outcomes.push(await now.write(name));
-    if (outcomes.includes('waited')) return true;
+    if (outcomes.includes('waited') || outcomes.includes('late')) return true;
   }
   return outcomes.length === 0 ? undefined : false;
 }

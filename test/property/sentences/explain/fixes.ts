@@ -32,11 +32,27 @@ const lostByWaiting = async (now: Moment) => lostBeyond(await now.later(restMs),
 /** No consumer reads Kafka's own topics, so their records have no entry in the user's ledger. */
 const hasOwnTopics = ({ allPartitions, partitions }: Moment) => allPartitions.length > partitions.length;
 
+const losesRecords = (isCounted: (record: Written, subject: string) => boolean) =>
+  judge([counted('record')], async (hearing, count) => {
+    const { now, subject } = hearing;
+    const fixed = await afterFix(hearing);
+    if (!fixed || hasOwnTopics(now)) return undefined;
+    // What waiting loses too is no price of the fix.
+    const lost = await lostBeyond(fixed, await now.later(restMs));
+    return lost.filter((each) => isCounted(each, subject)).length === count;
+  });
+
 export const fixJudges: Judges = {
+  'It loses {0}.': losesRecords(() => true),
+  'But other partitions lose {0}.': losesRecords(({ partition }, subject) => partition !== subject),
   'If you only wait, you lose {0} after an acknowledgement ({1}).': judge(
     [counted('record'), textLike('[^)]+')],
-    async ({ now }, count, names) =>
-      hasOwnTopics(now) ? undefined : areIn(await lostByWaiting(now), count, names.match(/\w+-\d+/g)!),
+    async ({ now, line, lines, subject }, count, names) => {
+      if (hasOwnTopics(now)) return undefined;
+      const isToldAbove = lines[lines.indexOf(line) - 1]?.startsWith('You lose');
+      const lost = (await lostByWaiting(now)).filter(({ partition }) => !isToldAbove || partition !== subject);
+      return areIn(lost, count, names.match(/\w+-\d+/g)!);
+    },
   ),
   'It does not prevent the loss of {0} ({1}), which waiting loses too.': aboutFix(
     async ({ now }, fixed, count, names) => {

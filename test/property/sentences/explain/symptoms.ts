@@ -18,7 +18,7 @@ export async function takesWrite(now: Moment, name: string): Promise<boolean> {
   const cleared = now.hasFault('lose-ack')
     ? await now.after(`kafka-lab produce ${name.replace('-', ' x --partition ')}`)
     : now;
-  return (await cleared.write(name)) === 'confirmed';
+  return cleared.takesWrite(name);
 }
 
 /** A leader that has missed a decision knows a larger ISR. */

@@ -95,7 +95,7 @@ export const partitionJudges: Judges = {
   'Writes with acks=all work again.': judge(
     [],
     async ({ before, now, subject }) =>
-      (await now.write(subject)) === 'confirmed' && (await before.write(subject)) !== 'confirmed',
+      (await now.takesWrite(subject)) && (await before.write(subject)) !== 'confirmed',
   ),
   '{0}: all replicas are in sync again.': judge(
     [otherSentence],

@@ -19,6 +19,9 @@ async function settingOf(now: Moment, name: string): Promise<string | undefined>
   return new RegExp(`^  ${name}=(\\S*)`, 'm').exec(out)?.[1];
 }
 
+/** A broker that joins while a client tries may end the problem. */
+const getsBroker = ({ brokers }: Moment) => brokers.some(({ state }) => state === 'joining');
+
 const hasGrown = judge([word, counted('partition')], ({ now, typed }, topic, count) => {
   const wasAltered = typed.some((each) => each.command.includes(`--alter --topic ${topic} --partitions`));
   return wasAltered && partitionsOf(now, topic).length === count;
@@ -68,11 +71,12 @@ export const internalTopicJudges: Judges = {
     holdsForAll(names, async (id) => !(await transacts(now, id))),
   ),
   'Consumer groups cannot read.': judge([], async ({ now }) => {
+    if (getsBroker(now)) return undefined;
     const written = await now.after('kafka-lab produce probe x --acks 1');
     const consumer = `kafka-console-consumer ${now.server} --topic probe --group probe --from-beginning`;
     return now.server ? !(await written.ask(`${consumer} --timeout-ms 9000`)).out.includes('x\n') : undefined;
   }),
-  'Transactions cannot start.': judge([], async ({ now }) => !(await transacts(now))),
+  'Transactions cannot start.': judge([], async ({ now }) => (getsBroker(now) ? undefined : !(await transacts(now)))),
   '{0} Kafka cannot create {1}: {2} is {3}, but the cluster has {4}.': judge(
     [otherSentence, word, word, number, counted('broker')],
     async ({ now }, _, topic, setting, value, count) => {

@@ -29,7 +29,7 @@ async function isAllWell({ now }: Hearing): Promise<Verdict> {
   const lacking = await underReplicated(now);
   if (!lacking.every(isInternal) || partitions.some((each) => each.leader !== each.replicas[0])) return false;
   const samples = new Map(partitions.map((each) => [`${each.topic} ${each.leader}`, each.name]));
-  return holdsForAll([...samples.values()], async (name) => (await now.write(name)) === 'confirmed');
+  return holdsForAll([...samples.values()], (name) => now.takesWrite(name));
 }
 
 const topicCount = ({ now }: Hearing) => new Set(now.partitions.map(({ topic }) => topic)).size;
@@ -69,7 +69,7 @@ export const partitionJudges: Judges = {
   'leader {0} does not answer': judge([number], async (hearing, id) => {
     const partition = rowOf(hearing);
     if (isInternal(partition)) return partition.listedLeader === id && !isServed(hearing.now, partition);
-    return partition.listedLeader === id && (await hearing.now.write(partition.name, '1')) === 'waited';
+    return partition.listedLeader === id && (await hearing.now.write(partition.name, '1')) !== 'confirmed';
   }),
   'under min ISR: {0} < {1}': judge([number, number], (hearing, count, needed) => {
     const { isr, configuredMinIsr } = rowOf(hearing);
