@@ -147,6 +147,8 @@ export const findingSentences = {
   "A broker's id has changed: {0}.": '브로커 ID가 바뀌었습니다: {0}',
   '{0} cannot reach broker {1}: {2}.': '{0}: 브로커 {1}에 접속할 수 없습니다({2}).',
   'Cause, proved on a copy: {0}.': '사본에서 확인한 원인: {0}',
+  'The forecasts leave out pending commands. The next one is: {0}':
+    '예약된 명령은 예측에 반영하지 않았습니다. 다음 예약 명령: {0}',
   'Cause, as the state shows: {0}.': '현재 상태에 드러난 원인: {0}',
   'Possible cause, not proved: {0}.': '가능한 원인(확인되지 않음): {0}',
   'kafka-lab has found no cause.': 'kafka-lab은 원인을 찾지 못했습니다.',

@@ -114,6 +114,10 @@ export const linkJudges: Judges = {
 
 /** The field `notes`. */
 export const noteJudges: Judges = {
+  'The forecasts leave out pending commands. The next one is: {0}': judge(
+    [restOfLine],
+    ({ now }, text) => now.stored.scheduled?.find(({ problem }) => !problem)?.command === text,
+  ),
   '{0} has lost {1} after an acknowledgement: {2}.': judge(
     [partitionName, counted('record'), restOfLine],
     async ({ now, lines }, name, count) => {

@@ -8,6 +8,7 @@ import { offsetProblems } from '../../../views/status/offsetProblems';
 import { staleLeaders, staleLeaderTexts } from '../../../views/status/staleLeaders';
 import type { Diagnosis } from '../diagnosis/diagnosis';
 import { failedStartText, lastStartIfFailed } from '../diagnosis/failedStarts';
+import { pendingNotes } from '../diagnosis/pendingNotes';
 import { nodeSymptoms, usablePartitions } from '../diagnosis/symptoms';
 import { idleWatermarkNotes, lossNotes, openTransactionNotes } from '../partition/partitionNotes';
 import { slowBrokerNotes } from './broker';
@@ -21,6 +22,7 @@ export function clusterNotes(view: StoredCluster, diagnoses: readonly Diagnosis[
   const usersTopics = view.topics().filter(({ name }) => !isInternalTopic(name));
   const hasLosses = view.ledger.lostCounts().size > 0;
   const kinds: readonly (readonly Phrase[])[] = [
+    pendingNotes(view, diagnoses),
     failedStart ? [failedStartText(view, failedStart)] : [],
     otherNodes(view, diagnoses),
     slowBrokerNotes(view),

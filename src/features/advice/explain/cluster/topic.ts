@@ -12,6 +12,7 @@ import { inEnglish } from '../../../common/command/printing/claimData';
 import { coordinatorEffects, metadataOutage, nameList } from '../../../views/status/effects';
 import { type LayoutRisk, layoutRisks } from '../../../views/status/layoutRisks';
 import { diagnose } from '../diagnosis/diagnosis';
+import { pendingNotes } from '../diagnosis/pendingNotes';
 import { partitionSymptom, partitionSymptomKinds } from '../diagnosis/symptoms';
 import { rankOf, troubleOf } from '../diagnosis/troubles';
 import { ExampleCluster } from '../glossary/exampleCluster';
@@ -38,8 +39,10 @@ export async function explainTopic(
     const cluster = new ExampleCluster(view.profile, view);
     const summaryOf = (setting: string) =>
       settingSummary(context.packageFolder, cluster, setting, format === 'json' ? 'en' : lang);
+    const facts = inspectTopic(view, view.topic(name)!, summaryOf);
     const answer: TopicAnswer = {
-      ...inspectTopic(view, view.topic(name)!, summaryOf),
+      ...facts,
+      notes: [...facts.notes, ...pendingNotes(view, diagnoses)],
       diagnoses,
       ...(displaced && { displacedLeaders: displaced }),
     };

@@ -27,6 +27,7 @@ import { type Causes, causesOf, copiedOutsideIsr } from '../diagnosis/causes';
 import { type Diagnosis, diagnose } from '../diagnosis/diagnosis';
 import { unknownReplicaNotes } from '../diagnosis/goneBrokers';
 import { type Horizon, horizonOf } from '../diagnosis/horizon';
+import { pendingNotes } from '../diagnosis/pendingNotes';
 import { keyedWrites, killedCandidates, partitionSymptom } from '../diagnosis/symptoms';
 import { type Words, withTrials } from '../diagnosis/trials';
 import { completeReplicas } from '../repairs/recordsAtRisk';
@@ -256,6 +257,7 @@ function inspectPartition(
       ...killedCandidates(view, partition),
       ...keyedWrites(view, partition),
       ...partitionNotes(view, partition),
+      ...pendingNotes(view, diagnoses),
     ],
     writes: writeStatus(view, partition, isOffline),
     retention: retentionOf(view, partition),

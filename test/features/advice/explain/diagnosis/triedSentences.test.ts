@@ -177,3 +177,9 @@ test('a coming loss stands before an outage that lasts', async () => {
   );
   expect((await data('kafka-lab explain')).diagnoses.map(({ subject }) => subject)).toEqual(['orders-0', 'audit-0']);
 });
+
+test('a forecast says that it leaves out a pending command', async () => {
+  const { run } = await cluster('', create('orders', '2:3'), 'fault pause 2', 'fault resume 2 --after 2s');
+  for (const name of ['', ' orders', ' orders-0'])
+    expect(await run(`explain${name}`)).toContain('The next one is: kafka-lab fault resume 2 --after 2s');
+});
