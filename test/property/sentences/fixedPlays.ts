@@ -43,6 +43,13 @@ export const fixedPlays: Readonly<Record<string, Play>> = {
   'a stale broker wakes up': play('fault pause 1; clock advance 1m; produce a x#; broker stop 2 3; fault clear', {
     config: unclean,
   }),
+  'an undo brings back a cut-off preferred leader': play(
+    'broker restart 3; fault cut 3; produce a x# --acks all; clock advance 1m; undo',
+    { partitions: 7 },
+  ),
+  'an undo brings back a cut-off leader': play(
+    'fault power-off 1 2; clock advance 1m; fault cut 3; clock advance 1m; undo',
+  ),
   'settings and moves': play(
     `produce a x#; produce b x#; clock advance 1m; ${configure('b', 'retention.ms=1000')}
     ${configure('b', 'max.message.bytes=10')}

@@ -2,6 +2,7 @@ import { groupBy } from '../../../base/protocol/perTopic';
 import { durationPhrase } from '../../../base/text/durations';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { noLeader } from '../../../sim/model/cluster';
+import { isBroker, isConsideredAlive, isHeartbeating } from '../../../sim/model/liveness';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { dueEvents } from '../../../sim/timers/dueEvents';
 import { suggested } from '../../common/command/hints/suggestedCommand';
@@ -33,6 +34,8 @@ export const leaderSummary: LeaderTeller = (elected) => {
 /** A broker that is back does not get its partitions back at once. */
 export function preferredLeaderFindings(view: StoredCluster, groups: readonly PartitionGroup[]): readonly Finding[] {
   if (!hasSpread(groups, 'awaitsPreferredLeader') || !view.controller.isAvailable(view)) return [];
+  // The end of a session changes leaders and ISRs first.
+  if (view.nodes().some((node) => isBroker(node) && isConsideredAlive(node) && !isHeartbeating(node))) return [];
   const waiting = having(groups, 'awaitsPreferredLeader');
   const { topic, numbers } = waiting[0]!;
   const isSingle = countOf(waiting) === 1;

@@ -1,6 +1,8 @@
 import type { Phrase } from '../../../base/text/phrase';
-import { noLeader } from '../../../sim/model/cluster';
+import { noLeader, type Partition } from '../../../sim/model/cluster';
 import type { ClusterView } from '../../../sim/model/turn';
+import { Reachability } from '../../../sim/story/reachability';
+import { clientPlace } from '../../../storage/sessions/clientPlace';
 import { explainCommand } from '../../common/command/hints/suggestedCommand';
 import { confirmsWrites } from '../../common/obstacles/blockedWrites';
 import { type Finding, sentences } from './finding';
@@ -80,7 +82,7 @@ function namedFindings(
       continue;
     }
     const isrSentence = after.isr.length === 1 ? '{0} of {1} replicas is in sync.' : '{0} of {1} replicas are in sync.';
-    const hasRecovered = (before.hasNoLeader || before.refusesWrites) && confirmsWrites(view, partition);
+    const hasRecovered = (before.hasNoLeader || before.refusesWrites) && takesUsersWrites(view, partition);
     const facts: readonly (Phrase | false)[] = [
       hasNewLeader(group) && election,
       tellsIsr && [isrSentence, after.isr.length, after.replicas.length],
@@ -94,6 +96,11 @@ function namedFindings(
     findings.push({ ...finding, text, ...(after.refusesWrites && { tone: 'bad' }) });
   }
   return findings;
+}
+
+function takesUsersWrites(view: ClusterView, partition: Partition): boolean {
+  if (!confirmsWrites(view, partition)) return false;
+  return !new Reachability(view).whyUnreachable(clientPlace(), view.node(partition.leader)!);
 }
 
 /** Each number is that of the present, so that `kafka-topics --describe` confirms it. */
