@@ -51,6 +51,7 @@ const actions: readonly (readonly string[])[] = [
   ['undo'],
   ['export moved.lab --force', 'import moved.lab --force'],
   ['lab hand-in --all --name kim --out early.json'],
+  ['import unfinished.lab --force'],
 ];
 
 const dataOf = (stdout: string) => JSON.parse(stdout).data;
@@ -60,7 +61,7 @@ test('the report never has less than the best result that the learner was shown'
     fc.asyncProperty(fc.array(fc.constantFrom(...actions), { minLength: 4, maxLength: 8 }), async (chosen) => {
       const user = new User();
       user.write('quiz.md', quiz);
-      await user.ok('kafka-lab lab start quiz.md --yes');
+      await user.ok('kafka-lab lab start quiz.md --yes', 'kafka-lab export unfinished.lab');
       let bestShown = -1;
       for (const command of chosen.flat()) {
         // A learner also types what does not apply.
@@ -77,8 +78,30 @@ test('the report never has less than the best result that the learner was shown'
       }
       expect(dataOf(await user.ok('kafka-lab lab report . --by person --format json'))).toHaveLength(1);
     }),
-    { seed, numRuns: 12, examples: [[[actions[2]!, actions[3]!, actions[0]!, actions[11]!]]] },
+    {
+      seed,
+      numRuns: 12,
+      examples: [[[actions[2]!, actions[3]!, actions[0]!, actions[11]!]], [[actions[2]!, actions[13]!, actions[3]!]]],
+    },
   );
+});
+
+test.each([
+  { here: 1, imported: 2 },
+  { here: 2, imported: 1 },
+])('an import keeps the better result, with the answer $here here and $imported in the file', async (answers) => {
+  const [home, school] = [new User(), new User()];
+  for (const [user, answer] of [
+    [home, answers.here],
+    [school, answers.imported],
+  ] as const) {
+    user.write('quiz.md', quiz);
+    await user.ok(...['lab start quiz.md --yes', ...finish(answer)].map((command) => `kafka-lab ${command}`));
+  }
+  await school.ok(`kafka-lab export '${join(home.folder, 'school.lab')}'`);
+  await home.ok('kafka-lab import school.lab --force', 'kafka-lab lab hand-in --name kim --out kim.json');
+  const [result] = dataOf(await home.ok('kafka-lab lab report kim.json --format json'));
+  expect(result).toMatchObject({ finished: true, score: 100, rightAnswers: 1 });
 });
 
 test('a hand-in has the commands of the learner once, and undo leaves the set-up', async () => {

@@ -7,6 +7,7 @@ import { fileSystem } from '../../../../host/host';
 import { join } from '../../../../host/paths';
 import { makeTrustedFolder } from '../../../../storage/files/createCluster';
 import {
+  type Outcome,
   type Progress,
   parseProgress,
   progressFileIn,
@@ -32,6 +33,7 @@ import { lenientLabText } from '../format/lenientLabText';
 import { readLab } from '../format/readLab';
 import { codeInName, editionsOf, translationOf } from '../format/translation';
 import { markOperatorFolder } from '../operator/savedFiles';
+import { bestOutcome, scoresLess } from './score';
 
 const markdownName = 'lab.md';
 const bestAttemptName = 'best-attempt.json';
@@ -142,14 +144,12 @@ export class LabFolder {
   }
 
   /**
-   * Replaces the lab in this folder by the files from `exportFiles` of another folder.
+   * Replaces the lab in this folder by the files from `exportFiles` of another folder. A better result that the learner
+   * has reached here stays.
    * @returns false if the files are not a started lab. Then nothing has changed
    * @throws ClusterFileError if the cluster is damaged, or if nothing can be written
    */
   importFiles(files: Readonly<Record<string, Uint8Array>>): boolean {
-    const attemptFiles = Object.entries(files).flatMap(([name, text]) =>
-      isOwnName(name) && name !== progressName ? [{ name: swapName(name), text }] : [],
-    );
     const progress = parseProgress(jsonValueOf(toText(files[progressName] ?? Uint8Array.of())));
     const { lab } = readLab(lenientLabText(files[markdownName] ?? Uint8Array.of()));
     const cluster = files[swapName(presentName)];
@@ -162,13 +162,26 @@ export class LabFolder {
     withFileErrors(this.path, 'written', () => fileSystem().write(presentPath, cluster, { mode: 0o644 }));
     keepBrokenCluster(this.cluster);
     restoreCluster(presentPath, this.cluster);
-    withFileErrors(this.path, 'written', () => fileSystem().removeIfExists(this.bestAttemptPath));
-    this.replaceFiles(attemptFiles.filter(({ name }) => name !== presentName));
+    const betterHere = this.outcomeBetterThan(progress);
+    if (!betterHere) withFileErrors(this.path, 'written', () => fileSystem().removeIfExists(this.bestAttemptPath));
+    const attemptFiles = Object.entries(files)
+      .map(([name, text]) => ({ name: swapName(name), text }))
+      .filter(({ name }) => (name === bestAttemptName ? !betterHere : isAttemptFile(name) && name !== presentName));
+    this.replaceFiles(attemptFiles);
     const prepared = Object.entries(files).filter(([name]) => name.startsWith(preparedPrefix));
     keepPreparedFiles(this.path, new Map(prepared.map(([name, bytes]) => [name.slice(preparedPrefix.length), bytes])));
     progressFileIn(this.path).keepIfDamaged();
-    this.writeProgress({ ...progress, id: this.id });
+    const earlier = betterHere && { hasFinished: true, earlierOutcome: betterHere };
+    this.writeProgress({ ...progress, ...earlier, id: this.id });
     return true;
+  }
+
+  /** The best result of the finished attempts in this folder, unless `other` has one that is at least as good. */
+  private outcomeBetterThan(other: Progress): Outcome | undefined {
+    const { progress } = this;
+    const here = progress && bestOutcome(progress);
+    const there = bestOutcome(other);
+    return here && (!there || scoresLess(there, here)) ? here : undefined;
   }
 
   /**

@@ -72,15 +72,22 @@ export function packLab(home: string, id: string, path: string, forceHint: strin
 /**
  * Unpacks a lab beside the user's cluster, with the learner's progress. Nothing in it is run.
  * @param forceHint the same command with --force, for the error message; undefined if the user gave --force
+ * @param beforeReplacing gets the lab's id while the attempt that was started here is still in its folder
  * @returns the lab's id
  * @throws ClusterFileError if the file is damaged, or if the same lab was started here and --force is missing
  */
-export function unpackLab(path: string, home: string, forceHint: string | undefined): string {
+export function unpackLab(
+  path: string,
+  home: string,
+  forceHint: string | undefined,
+  beforeReplacing: (id: string) => void,
+): string {
   const { id: packedId, files } = readPackedLab(path);
   const id = [drillLabId, practiceLabId].includes(packedId) ? ownId(packedId) : packedId;
   const folder = new LabFolder(home, id);
   if (forceHint !== undefined && folder.progress)
     throw new ClusterFileError(['The lab {0} was already started here. Replace it with: {1}', id, forceHint]);
+  beforeReplacing(id);
   const bytes = Object.entries(files).map(([name, text]) => [name, toBytes(text, 'base64')] as const);
   if (!folder.importFiles(Object.fromEntries(bytes))) throw damagedLab(path);
   return id;

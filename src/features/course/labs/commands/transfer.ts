@@ -12,7 +12,10 @@ import {
   hintAtPrivateData,
   importCluster,
 } from '../../../operations/snapshots/transfer';
+import { keepIfDamaged } from '../attempt/damagedFiles';
+import { LabAttempt } from '../attempt/labAttempt';
 import { mayBePackedLab, packLab, unpackLab } from '../attempt/packedLab';
+import { bestAttemptFile, keepBestAttempt } from '../handIns/bestAttempt';
 
 /** `kafka-lab export` */
 export function exportLabOrCluster(context: CliContext, file: string, options: ForceOption): void {
@@ -33,8 +36,15 @@ export function exportLabOrCluster(context: CliContext, file: string, options: F
 export function importLabOrCluster(context: CliContext, file: string, options: ForceOption): void {
   const path = absolutePath(file);
   if (!mayBePackedLab(path)) return importCluster(context, ['import'], file, options);
-  const lab = unpackLab(path, context.home, forceHint(['import'], file, options));
+  const lab = unpackLab(path, context.home, forceHint(['import'], file, options), (id) => keepResultOf(context, id));
   setActiveLab(context.home, lab);
   writeBrokerLogs(context, clusterFileIn(labFolder(context.home, lab)));
   return printWrapped(context, ['Loaded the lab {0} with its progress. Continue it with: kafka-lab lab', lab]);
+}
+
+function keepResultOf(context: CliContext, id: string): void {
+  const attempt = LabAttempt.find(context, context.home, id);
+  if (!attempt) return;
+  keepIfDamaged(context, bestAttemptFile(attempt.folder));
+  keepBestAttempt(attempt);
 }
