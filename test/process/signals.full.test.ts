@@ -18,11 +18,12 @@ afterEach(() => {
 });
 
 /** Runs a command that gets a signal in the middle of its changes, and checks that the signal ends it. */
-async function interrupt(command: string, signal: string): Promise<void> {
+async function interrupt(command: string, signal: string) {
   const NODE_OPTIONS = `--require "${join(import.meta.dirname, 'signalAtWrite.cjs')}"`;
   const { child, answer } = sandbox.start(command, '', { NODE_OPTIONS, SIGNAL_AT_WRITE: signal, TMPDIR: temporary });
-  await answer;
+  const printed = await answer;
   expect(child.signalCode).toBe(signal);
+  return printed;
 }
 
 describe('kafka-lab tour leaves no temporary folder behind', () => {
@@ -57,4 +58,16 @@ describe('a command that gets a signal while it holds the write lock of the clus
     expect(sandbox.run('kafka-lab verify').exitCode).toBe(0);
     expect(readdirSync(sandbox.home)).toEqual(['cluster.db']);
   });
+});
+
+test('after Ctrl-C, broker restart names the brokers that it has not restarted, and leaves none stopped', async () => {
+  sandbox.run('kafka-lab init --seed 1');
+  sandbox.run(
+    'kafka-topics --bootstrap-server localhost:9092 --create --topic t --partitions 100 --replication-factor 3',
+  );
+  const { stderr } = await interrupt('kafka-lab broker restart 1 2 3 --broker-config num.io.threads=9', 'SIGINT');
+  expect(stderr).toContain('The restart was interrupted. Not restarted: 2, 3');
+  const hasNewValue = (id: number) => sandbox.run(`kafka-lab broker config ${id}`).stdout.includes('num.io.threads=9');
+  expect([1, 2, 3].map(hasNewValue)).toEqual([true, false, false]);
+  expect(sandbox.shell("kafka-lab assert 'brokers running 1,2,3'").exitCode).toBe(0);
 });
