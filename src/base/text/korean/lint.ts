@@ -127,6 +127,7 @@ export const lintSentences = {
   '"{0}" is not an event: write one of {1}': '"{0}": 알 수 없는 이벤트입니다. 사용할 수 있는 이벤트: {1}',
 
   // Why a command needs --shell.
+  'a map has more than {0} keys': '맵 하나에 키가 {0}개보다 많습니다',
   'quotes, lists or other marks are nested more than {0} levels deep':
     '인용, 목록 등이 {0}단계보다 깊게 중첩되어 있습니다',
   '{0} is larger than the limit of {1}': '{0}의 크기가 한도인 {1}를 넘습니다',

@@ -11,11 +11,10 @@ import { maxLevel, scenarioOf } from '../drills/incident/scenario';
 import { bundledLabsFolder, inLanguage, isBundledLab, type LabFile, labHeadsIn } from '../labs/catalog/labCatalog';
 import { labNumber } from '../labs/catalog/tracks';
 import { readLabText } from '../labs/commands/labText';
-import { offsetOfDeepNesting } from '../labs/format/frontMatter';
 import { type Lab, type Question, questionsOf, type Step } from '../labs/format/lab';
-import { nestingMessage } from '../labs/format/limits';
 import { BundledNotes, markdownOf, noteOfStep } from '../labs/format/questionNotes';
 import { readLab } from '../labs/format/readLab';
+import { exceededYamlLimit } from '../labs/format/yamlLimits';
 import { type DrillTask, type Exam, type QuestionTask, type Task, textsFrom } from './exam';
 
 const maxTasks = 100;
@@ -191,7 +190,8 @@ function choicesOf({ choices }: Fields): readonly string[] {
 
 /** In the failsafe schema every value is a text, so a choice such as "1.10" or "null" stays as it was written. */
 function parseYaml(text: string): unknown {
-  if (offsetOfDeepNesting(text) !== undefined) throw new CliRefusal(nestingMessage);
+  const exceeded = exceededYamlLimit(text);
+  if (exceeded) throw new CliRefusal(exceeded.message);
   try {
     return parse(text, { schema: 'failsafe', maxAliasCount: 0, logLevel: 'error' });
   } catch (error) {

@@ -6,10 +6,9 @@ import { absolutePath } from '../../../../host/process/commandState';
 import { CliRefusal } from '../../../common/command/context';
 import { originalsIn, textIfUsable } from '../../labs/catalog/labCatalog';
 import { readLabText } from '../../labs/commands/labText';
-import { offsetOfDeepNesting } from '../../labs/format/frontMatter';
-import { nestingMessage } from '../../labs/format/limits';
 import { problemRefusal } from '../../labs/format/problemRefusal';
 import { translationOf } from '../../labs/format/translation';
+import { exceededYamlLimit } from '../../labs/format/yamlLimits';
 import { randomFor } from '../incident/random';
 import { causeOfDrill, type Drill, type Symptom } from './drill';
 import { bundledDrillsFolder } from './drillPath';
@@ -109,8 +108,8 @@ export class DrillCatalog {
     if (this.readSymptoms) return this.readSymptoms;
     const path = join(this.folder, 'symptoms.yaml');
     const text = textIfUsable(path) ?? '';
-    if (!this.isBundled && offsetOfDeepNesting(text) !== undefined)
-      throw new CliRefusal(['{0} cannot be read: {1}', path, nestingMessage]);
+    const exceeded = this.isBundled ? undefined : exceededYamlLimit(text);
+    if (exceeded) throw new CliRefusal(['{0} cannot be read: {1}', path, exceeded.message]);
     try {
       this.readSymptoms = parse(text, { maxAliasCount: 0, prettyErrors: false }) ?? {};
     } catch (error) {

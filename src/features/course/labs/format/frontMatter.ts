@@ -1,11 +1,11 @@
-import { Lexer, Parser, parseDocument } from 'yaml';
+import { parseDocument } from 'yaml';
 import type { ProfileId } from '../../../../base/profiles/profile';
 import { profiles } from '../../../../base/profiles/profiles';
 import { type Message, verbatim } from '../../../../base/text/phrase';
 import { isLabId } from '../../../../storage/locations/clusterPaths';
 import { type LabSubject, labSubjects } from '../attempt/labSubject';
 import type { FrontMatter, Problem } from './lab';
-import { maxNesting, nestingMessage } from './limits';
+import { exceededYamlLimit } from './yamlLimits';
 
 /** A file's front matter, and the beginning of the rest. */
 export interface SplitFile {
@@ -123,9 +123,8 @@ export function readFields<Front>(
   aliases: Readonly<Record<string, string>> = {},
 ): { readonly front: Front | undefined; readonly problems: Problem[] } {
   const lineOf = (offset: number) => yaml.slice(0, offset).split('\n').length + 1;
-  const tooDeepAt = offsetOfDeepNesting(yaml);
-  if (tooDeepAt !== undefined)
-    return { front: undefined, problems: [{ line: lineOf(tooDeepAt), message: nestingMessage }] };
+  const exceeded = exceededYamlLimit(yaml);
+  if (exceeded) return { front: undefined, problems: [{ line: lineOf(exceeded.offset), message: exceeded.message }] };
   const document = parseDocument(yaml, { prettyErrors: false });
   const problems: Problem[] = document.errors.map(({ message, pos }) => ({
     line: lineOf(pos[0]),
@@ -165,16 +164,6 @@ export function readFields<Front>(
     else values[name] = defaultValue;
   }
   return { front: problems.length > 0 ? undefined : (values as Front), problems };
-}
-
-/** `parseDocument` calls itself for each level. This first stage of it does not, so it can measure any depth. */
-export function offsetOfDeepNesting(yaml: string): number | undefined {
-  const parser = new Parser();
-  for (const lexeme of new Lexer().lex(yaml)) {
-    Array.from(parser.next(lexeme));
-    if (parser.stack.length > maxNesting) return parser.offset;
-  }
-  return undefined;
 }
 
 function configMap(value: unknown): Record<string, string> | undefined {

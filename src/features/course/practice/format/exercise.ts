@@ -19,8 +19,7 @@ import { wholeNumber } from '../../../../base/schemas';
 import { translationOf } from '../../../../base/text/language';
 import { phraseOf } from '../../../../base/text/phrase';
 import { CliRefusal } from '../../../common/command/context';
-import { offsetOfDeepNesting } from '../../labs/format/frontMatter';
-import { nestingMessage } from '../../labs/format/limits';
+import { exceededYamlLimit } from '../../labs/format/yamlLimits';
 
 // docs/reference/exercise-format.md describes the fields.
 
@@ -69,7 +68,8 @@ export function readExercise(text: string, path: string): Exercise {
 }
 
 function yamlOf(text: string, path: string): unknown {
-  if (offsetOfDeepNesting(text) !== undefined) throw new CliRefusal(['{0}: {1}', path, nestingMessage]);
+  const exceeded = exceededYamlLimit(text);
+  if (exceeded) throw new CliRefusal(['{0}: {1}', path, exceeded.message]);
   try {
     // Each value stays a text, so that 0.10 or a long number reaches a command as it was written.
     return parse(text, { schema: 'failsafe', logLevel: 'error' });

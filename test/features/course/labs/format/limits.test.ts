@@ -58,6 +58,18 @@ test('an exam and an exercise name their limits', () => {
   expect(sandbox.run('kafka-lab practice deep.yaml').stderr).toContain(tooDeep);
 });
 
+test.each([
+  ['one key in each line', (keys: string[]) => keys.join('\n')],
+  ['braces', (keys: string[]) => `{${keys.join(', ')}}`],
+])('a map with %s may have 1,000 keys', (_, mapOf) => {
+  const messageFor = (count: number) => {
+    write('wide.yaml', mapOf(Array.from({ length: count }, (_, index) => `k${index}: 1`)));
+    return sandbox.run('kafka-lab exam start wide.yaml').stderr;
+  };
+  expect(messageFor(1000)).toContain('there is no field k0');
+  expect(messageFor(1001)).toMatch(/a map has more than 1,?000 keys/);
+});
+
 test('lab report names the limit for a hand-in', () => {
   write('kim.json', '{ "kind": "lab-hand-in"');
   truncateSync(join(sandbox.folder, 'kim.json'), 17 * 2 ** 20);
