@@ -183,6 +183,12 @@ exec 7>seven; kafka-lab clock show >&7; wc -l < seven; kafka-lab clock show >&-`
     ['a job that outlives the script', '(sleep 0.5; kafka-lab --version) &\nkafka-lab nothing', /^kafka-lab \d/, 2],
   ])('%s', (_, script, stdout, exitCode) => expectLikeBash(script, stdout, exitCode));
 
+  test('a job that outlives the script prints no note while kafka-lab shell is still ending', async () => {
+    // $PPID is kafka-lab shell, which cannot end until the job has slept.
+    const script = '(sleep 0.5; kill -CONT $PPID; echo slept) &\nkill -STOP $PPID';
+    expect(await run(inShell, script)).toEqual({ stdout: 'slept\n', stderr: '', ending: 0, leftFiles: [] });
+  });
+
   test.runIf(spawnSync('timeout', ['--version']).status === 0)('timeout passes a signal to a waiting producer', () =>
     expectLikeBash(
       `mkfifo open; exec 3<>open; echo one >&3; timeout 60 ${producer} a <open &

@@ -9,7 +9,7 @@ import { realProgramCodes, scriptClockCommand, timeoutsVariable } from '../../pr
 import { removeIfExists } from '../removal';
 import { isCallOfBats } from './batsCalls';
 import { leaveNote, takeNote } from './leftNote';
-import type { ScriptOwner } from './scriptProcesses';
+import { bashIdName, type ScriptOwner } from './scriptProcesses';
 import { Sleeper } from './sleeper';
 import { letJobsWork } from './startingJobs';
 import { childFileOf, timeoutAround } from './timeoutFiles';
@@ -48,6 +48,11 @@ export function writeClockPrograms(
   // macOS has no `timeout`, and portable scripts test for that.
   if (bash && find('timeout'))
     writeFileSync(join(pathFolder, 'timeout'), timeoutText(bash, folder, otherClockFile, launcher), { mode: 0o700 });
+}
+
+/** The line with which a script's bash tells its id to the programs in `pathFolder`. */
+export function announceBashLine(pathFolder: string): string {
+  return `echo $$ >|${shellQuote(join(pathFolder, folderName, bashIdName))}`;
 }
 
 /** See `Processes`. */

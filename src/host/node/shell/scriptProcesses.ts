@@ -1,4 +1,4 @@
-import { readdirSync, type Stats, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, type Stats, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { succeeds, unlessFailed } from '../../../base/unlessFailed';
 import { type ListedProcess, type ProcessTree, processTree } from '../processList';
@@ -9,6 +9,9 @@ export interface ScriptOwner {
   readonly id: number;
   readonly runsTools: boolean;
 }
+
+/** The file with the id of the script's bash, if the owner runs only this one script. */
+export const bashIdName = 'bash-id';
 
 /**
  * What the commands of a script remember about a job, in the name of a file:
@@ -44,7 +47,8 @@ export class ScriptProcesses {
       const ofOwner = ancestryOf(tree, owner.id, () => false);
       this.ancestry = this.ancestry.filter(({ id }) => !ofOwner.some((each) => each.id === id));
       this.leftJob = this.ancestry.at(-1);
-      root = ofOwner[0];
+      // The owner ends a moment after its bash, and that moment must not decide a result.
+      root = this.hasBashEnded() ? undefined : ofOwner[0];
       if (root && this.leftJob) this.mark('adopted', this.leftJob);
     }
     this.hasOwner = root !== undefined;
@@ -89,6 +93,11 @@ export class ScriptProcesses {
       for (const { id } of input ? this.all : []) if (pipeAt(id, 1) === input) found.add(id);
     }
     return [...found].slice(1);
+  }
+
+  private hasBashEnded(): boolean {
+    const id = Number(unlessFailed(() => readFileSync(join(this.folder, bashIdName), 'utf8')));
+    return id > 0 && (this.tree.get(id)?.state ?? 'Z') === 'Z';
   }
 }
 

@@ -21,6 +21,8 @@ export interface ToolServer {
   readonly folder: string;
   /** The folders that must be first in PATH, joined by a colon. */
   readonly path: string;
+  /** The first of these folders. It also has `sleep`, `date` and `timeout`. */
+  readonly stubs: string;
   readonly docker: DockerGuard;
 }
 
@@ -58,7 +60,7 @@ export async function withToolServer<T>(tools: ShellTools, action: (server: Tool
     process.once('exit', leave);
     try {
       // The real tools follow the stubs. So `kafka-lab env` finds them on the PATH, and does not put them first.
-      return await action({ folder, path: `${stubs}:${toolsFolder}`, docker });
+      return await action({ folder, path: `${stubs}:${toolsFolder}`, stubs, docker });
     } finally {
       for (let waitedMs = 0; !createdFile(busyFile) && waitedMs < lastCallMs; waitedMs += 10) await delay(10);
       await calls.write('end\n');

@@ -10,6 +10,7 @@ import { unlessFailed } from '../../../base/unlessFailed';
 import type { PromptShell, Script, ShellTools } from '../../interfaces/shell';
 import { signalExitCodes } from '../../process/exitCodes';
 import { removeTree } from '../removal';
+import { announceBashLine } from './clockPrograms';
 import { writeRefusingStandIns } from './refusingStandIns';
 import { noticeCompose, replaceEnvironment, type ToolServer, withToolServer } from './toolServer';
 
@@ -25,6 +26,7 @@ export async function runBashScript(script: Script, tools: ShellTools): Promise<
     const setUp = [
       // A background job may start a tool after the stubs are deleted.
       'shopt -s checkhash',
+      announceBashLine(server.stubs),
       ...binFolderFunctions(tools).filter((line) => text.includes(line.slice(0, line.indexOf('(')))),
       ...(/^\s*quit\b/m.test(text) ? ['quit() { exit "$@"; }'] : []),
       BASH_ENV ? `BASH_ENV=${shellQuote(BASH_ENV)}; [ ! -r "$BASH_ENV" ] || . "$BASH_ENV"` : 'unset BASH_ENV',
