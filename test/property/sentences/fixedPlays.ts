@@ -250,6 +250,9 @@ export const fixedPlays: Readonly<Record<string, Play>> = {
       profile: '2.8-zk',
     },
   ),
+  'no controller can help a follower': play('replication catch-up 30s; broker restart 2; zookeeper stop', {
+    profile: '2.8-zk',
+  }),
   'the first broker is cut off': play('fault cut 1; explain a; clock advance 10s; broker restart 3', {
     partitions: 7,
   }),

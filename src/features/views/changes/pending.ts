@@ -62,7 +62,9 @@ export function pendingFindings(view: ClusterView, clockMode: ClockMode): readon
 
 function isAwaited(view: ClusterView, { cause }: DueEvent): boolean {
   if (cause.rule !== 'caught-up') return cause.rule in awaitedTimers;
-  // Every follower of a new leader has this timer, also one that is in sync. Without a leader, time does not help.
+  // Without a controller or a leader, time brings no follower into the ISR.
+  if (!view.controller.isAvailable(view)) return false;
+  // Every follower of a new leader has this timer, also one that is in sync.
   for (const partitions of view.partitionsOnBroker(cause.node.id, 'out-of-sync')) {
     if (partitions.some(({ leader }) => leader !== noLeader)) return true;
   }
