@@ -169,6 +169,8 @@ export const oldEffects = {
   idleConsumerMovesLiveClock: '1.13.0',
   /** After `replication stepwise`, the real time of a live clock lets the followers fetch. */
   realTimeRunsFetchSteps: '1.13.0',
+  /** A segment is as new as the records that the leader has lost from it, so retention deletes it later. */
+  divergedRecordsDelayRetention: '1.13.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

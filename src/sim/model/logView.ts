@@ -72,9 +72,10 @@ export interface LogView {
   batchPositionAt(edge: 'first' | 'last', range: EntryRange): BatchPosition | undefined;
   /**
    * The oldest segment of a log. It comes from an index of the batches of all replicas, not from reading the log. If
-   * replicas have diverged, its timestamp may be too late, or the next segment may seem to start too early.
+   * replicas have diverged, the next segment may seem to start too early.
+   * @param countsDiverged the timestamp may also come from a batch that only another replica has
    */
-  oldestSegment(partition: PartitionKey, log: ReplicaLog): OldestSegment;
+  oldestSegment(partition: PartitionKey, log: ReplicaLog, countsDiverged: boolean): OldestSegment;
   /** The history offset of the last cleaning that changed a batch of the partition, on any replica; -1 without one. */
   lastCleaning(partition: PartitionKey): number;
   /**

@@ -155,7 +155,7 @@ function taskTimesOf(view: ClusterView, partition: Partition): TaskTimes {
   // If the cleaner is disabled, retention does not delete segments of compacted logs either (LogManager.cleanupLogs).
   if (isCompacted && !brokerSetting(view, view.node(partition.leader), 'log.cleaner.enable'))
     return { ...noTasks, isCompacted, 'offset-retention': offsetExpiryMs };
-  const oldest = view.oldestSegment(partition, log);
+  const oldest = view.oldestSegment(partition, log, hasOldEffect(view, 'divergedRecordsDelayRetention'));
   const keepsSegment = oldest.nextSegment === undefined && hasOldEffect(view, 'retentionKeepsOnlySegment');
   return {
     isCompacted,

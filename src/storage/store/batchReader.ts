@@ -3,6 +3,7 @@ import { noTimestamp, type Timestamp } from '../../base/protocol/timestamp';
 import type { Partition } from '../../sim/model/cluster';
 import type { BatchHeader, ReplicaLog, StoredBatch } from '../../sim/model/log';
 import type { BatchPosition, EntryRange, OldestSegment } from '../../sim/model/logView';
+import { epochRanges } from '../../sim/rules/lineage';
 import { DisksView } from './disksView';
 import { type BatchRow, batchFromRow } from './rows';
 
@@ -116,7 +117,8 @@ export class BatchReader extends DisksView {
     return (row as { bytes: number }).bytes;
   }
 
-  oldestSegment({ topicKey, partition }: PartitionKey, { firstSegment, endOffset }: ReplicaLog): OldestSegment {
+  oldestSegment({ topicKey, partition }: PartitionKey, log: ReplicaLog, countsDiverged: boolean): OldestSegment {
+    const { firstSegment, endOffset } = log;
     // A follower's log may begin in the middle of a segment.
     const { base } = this.sql(
       'SELECT max(segment) AS base FROM batch WHERE topic = ? AND partition = ? AND segment <= ?',
@@ -124,9 +126,12 @@ export class BatchReader extends DisksView {
     const { next } = this.sql(
       'SELECT min(segment) AS next FROM batch WHERE topic = ? AND partition = ? AND segment > ?',
     ).get(topicKey, partition, firstSegment) as { next: number | null };
+    // The table also has the batches of replicas that have diverged from this log.
+    const epochEnds = Object.fromEntries(epochRanges(log, firstSegment).map((each) => [each.epoch, each.endOffset]));
     const { newest } = this.sql(
-      'SELECT max(max_timestamp_ms) AS newest FROM batch WHERE topic = ? AND partition = ? AND segment = ?',
-    ).get(topicKey, partition, base) as { newest: Timestamp | null };
+      'SELECT max(max_timestamp_ms) AS newest FROM batch WHERE topic = ? AND partition = ? AND segment = ? ' +
+        "AND (? OR base_offset < json_extract(?, '$.' || leader_epoch))",
+    ).get(topicKey, partition, base, Number(countsDiverged), JSON.stringify(epochEnds)) as { newest: Timestamp | null };
     return { maxTimestampMs: newest ?? noTimestamp, nextSegment: next !== null && next < endOffset ? next : undefined };
   }
 

@@ -30,3 +30,21 @@ test('one check deletes in the order of the partitions, however many commands mo
 test('a replay of 1.5.0 deletes last in the log that the same command has changed', async () => {
   expect(await orderOfDeletions(['20m'], '1.5.0')).toEqual(['t-1', 't-0']);
 });
+
+test('a record that only a former leader has does not delay retention', async () => {
+  const server = '--bootstrap-server localhost:9092,localhost:9093';
+  const settings = '--config retention.ms=200000 --config unclean.leader.election.enable=true';
+  const firstOffset = await shell.ok(
+    'kafka-lab init --force --seed 7 --profile 3.9-zk',
+    `kafka-topics ${server} --create --topic t --replica-assignment 1:2 ${settings}`,
+    'kafka-lab produce t old',
+    'kafka-lab broker stop 2',
+    'kafka-lab clock advance 190s',
+    'kafka-lab produce t lost',
+    'kafka-lab broker stop 1',
+    'kafka-lab broker start 2',
+    'kafka-lab clock advance 1m',
+    `kafka-get-offsets ${server} --topic t --time earliest`,
+  );
+  expect(firstOffset).toBe('t:0:1\n');
+});
