@@ -42,10 +42,10 @@ function whyRequestsTimeOut(view: ClusterView, id: number): Phrase | undefined {
   return isTooSlow ? ['the link is so slow that requests time out'] : undefined;
 }
 
-/** A sentence for each running broker whose answers come too late for clients. */
-export function slowBrokerNotes(view: ClusterView): readonly Phrase[] {
+/** A sentence for each running broker among `nodes` whose answers come too late for clients. */
+export function slowBrokerNotes(view: ClusterView, nodes = view.nodes()): readonly Phrase[] {
   const notes: Phrase[] = [];
-  for (const node of view.nodes()) {
+  for (const node of nodes) {
     const reason = isBroker(node) && node.process === 'running' && whyRequestsTimeOut(view, node.id);
     if (reason) notes.push(['{0} cannot reach broker {1}: {2}.', clientPhrases[clientPlace()], node.id, reason]);
   }

@@ -29,6 +29,7 @@ import type { ExplainOptions } from '../options';
 import { ExplainPrinter } from '../printer';
 import { adviceForAllClients, printAdvice } from '../repairs/composeFile';
 import { priceOfEdits } from '../repairs/editPrice';
+import { slowBrokerNotes } from './broker';
 
 const indent = 2;
 
@@ -176,6 +177,7 @@ function* linkProblems(view: ClusterView, broker: ClusterNode): Iterable<Phrase>
   const unreachableIds = others.filter((each) => !isLinked(view, id, each.id)).map((each) => each.id);
   if (unreachableIds.length > 0)
     yield ['It cannot connect to these nodes, because links are cut: {0}.', unreachableIds.join(', ')];
+  yield* slowBrokerNotes(view, [broker]);
   yield* zooKeeperNotes(view);
   if (heartbeatCutMs(view, broker) !== undefined)
     yield ['Its heartbeats do not arrive. The cluster treats a broker as dead once its session has expired.'];

@@ -56,6 +56,12 @@ test('explain names slow links and full disks', () => {
   expect(lab('explain broker 3').stdout).toMatch(/full disk.*fault clear 3.*broker start 3/s);
 });
 
+test('the page of a broker says that its link is too slow for clients, also beside the fix for other faults', () => {
+  prepare('4.3-kraft', 'fault cut 101', 'fault cut 102', 'fault delay 1 40s', 'clock advance 1m');
+  expect(lab('explain broker 1').stdout).toContain('cannot reach broker 1: the link is so slow that requests time out');
+  expect(lab('explain broker 2').stdout).not.toContain('so slow');
+});
+
 test.each([
   ['3.9-zk', 'zookeeper-shell localhost:2181 delete /brokers/ids/2', ': its znode was deleted by hand'],
   ['3.9-zk', 'kafka-lab fault pause 2', ': its session expired'],
