@@ -49,6 +49,8 @@ const alter = (entity, configs) => `kafka-configs SERVER --alter ${entity} --add
 const staticSetting = (id, setting) => [
   `kafka-lab broker stop ${id}`,
   `kafka-lab broker start ${id} --broker-config ${setting}`,
+  // A release without this setting refuses that start, and the broker must not stay down as a further fault.
+  `kafka-lab broker start ${id}`,
   'kafka-leader-election SERVER --election-type preferred --all-topic-partitions',
 ];
 
@@ -402,6 +404,7 @@ const examples = [
     faults: ['kafka-lab fault delay 4 40s', 'kafka-lab fault cut 4 clients'],
     saved: [topicsCommand, brokersCommand],
   },
+  { profile: '2.8-zk', brokersMinIsr: 1, brokerSetting: staticSetting(3, 'cordoned.log.dirs=*'), action: 'reassign' },
   { ...strictBroker, omitted: /min\.insync|all of/ },
   { lateFault: 'fault cut 3 controllers', keepsFetching: true },
   { throttle: throttle('--broker-defaults', 'follower'), action: 'restart', omitted: /throttled/ },
