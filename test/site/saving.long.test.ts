@@ -184,7 +184,7 @@ describe.skipIf(!browserPath)('saving in Chromium', () => {
       request.result.close();
     }, oldCluster('version9.kraft.db.gz').toString('base64'));
     const page = await openTab(context, address);
-    expect(await run(page, 'kafka-lab ledger orders')).toMatch(/^two +orders-0 1 /m);
+    expect(await run(page, 'kafka-lab ledger orders')).toMatch(/^orders-0,.*\n.*\n +offset 1 +two /m);
 
     const revisionInNewerForm = () =>
       tool.evaluate(async () => {

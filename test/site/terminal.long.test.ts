@@ -18,6 +18,8 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
     const terminal = new SiteTerminal(page);
     const tap = (name: string) => page.getByRole('button', { name, exact: true }).tap();
     await terminal.waitFor('prompt');
+    // The finger needs rows above the screen.
+    await terminal.run('seq 60');
     await terminal.screen.tap();
     await page.keyboard.insertText('kafka-lab stat');
     await tap('Tab');
