@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { shellText } from '../../src/base/text/shell';
 import { addonName } from '../../src/host/loader/addonFile';
+import { removeTree } from '../../src/host/node/removal';
 import { needBuild } from '../builtPackage.mjs';
 import { spawn, spawnSync } from '../childProcess.mjs';
 import { mustBeChecked } from '../uncheckedFailures';
@@ -223,7 +224,7 @@ export class Sandbox {
 
   remove(): void {
     if (this.isMounted) spawnSync('umount', ['-l', this.home]);
-    rmSync(this.folder, { recursive: true, force: true });
+    removeTree(this.folder);
   }
 
   /** Links the tools that a command line uses into a folder on its PATH. */
