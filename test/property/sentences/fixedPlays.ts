@@ -40,6 +40,11 @@ export const fixedPlays: Readonly<Record<string, Play>> = {
     produce b y# z# --acks 1; broker kill 2; clock advance 1m; undo; replication load a; fault clear 1`,
     { profile: '2.8-zk', config: unclean },
   ),
+  'an unclean election returns to the first attempt of a record': play(
+    `broker stop 3; broker kill 2 --after 5s; fault cut 1 2; produce a x#; broker stop 1; broker start 2
+    fault clear; broker start 1`,
+    { profile: '3.9-kraft', config: unclean },
+  ),
   'a stale broker wakes up': play('fault pause 1; clock advance 1m; produce a x#; broker stop 2 3; fault clear', {
     config: unclean,
   }),

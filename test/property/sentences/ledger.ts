@@ -17,6 +17,15 @@ const recordOf = async ({ now, subject }: Hearing) => (await now.records())[Numb
 /** A record whose commit marker is gone stays in the log, but counts as aborted. */
 const isolationFor = ({ transaction }: Written) => (transaction === 'commit lost' ? 'read_committed' : undefined);
 
+/** A retry can write a value again at the same offset, on another leader. Only the leader epoch tells the two apart. */
+async function isOtherAttemptInItsPlace(now: Moment, { partition, offset, value, leaderEpoch }: Written) {
+  const isAlike = (each: Written) => each.partition === partition && each.offset === offset && each.value === value;
+  if ((await now.records()).filter(isAlike).length < 2) return false;
+  const { leader, replicas } = await now.data(`replication show ${partition}`);
+  const { epochs } = replicas.find(({ broker }) => broker === leader);
+  return epochs.findLast(({ startOffset }) => startOffset <= offset!).epoch !== leaderEpoch;
+}
+
 /** Whether the record is no longer where it was written, although nobody has deleted it. */
 async function isMissing(now: Moment, record: Written): Promise<Verdict> {
   const { partition: name, offset, value } = record;
@@ -25,7 +34,8 @@ async function isMissing(now: Moment, record: Written): Promise<Verdict> {
   const { startOffset = 0, highWatermark = 0, endOffset = 0 } = leaderLog(partition) ?? {};
   if (offset! < startOffset) return false;
   if (offset! >= highWatermark) return offset! >= endOffset || undefined;
-  return !(await consume(now, partition, isolationFor(record))).get(offset!)?.startsWith(value.slice(0, 20));
+  const isRead = (await consume(now, partition, isolationFor(record))).get(offset!)?.startsWith(value.slice(0, 20));
+  return !isRead || isOtherAttemptInItsPlace(now, record);
 }
 
 /** A consumer must miss each record that counts as lost, and no other one with an acknowledgement. */
@@ -144,7 +154,8 @@ export const ledger: Output = {
       const record = await recordOf(hearing);
       const partition = hearing.now.partition(record.partition);
       if (!isServed(hearing.now, partition)) return undefined;
-      return (await consume(hearing.now, partition, isolationFor(record))).get(record.offset!) !== record.value;
+      const read = (await consume(hearing.now, partition, isolationFor(record))).get(record.offset!);
+      return read !== record.value || isOtherAttemptInItsPlace(hearing.now, record);
     }),
     'its commit marker is gone, so a later marker has aborted it': judge([], isHeldBack),
     'reordered: later records overtook its retry': judge([], async (hearing) => {
