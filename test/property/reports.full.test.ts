@@ -158,6 +158,11 @@ describe('the judges find known faults of explain', () => {
       right: 'Consumers cannot read 1 record of b-0',
     },
     {
+      steps: 'broker kill 3; explain b-0',
+      wrong: 'They fail when the ISR has fewer than 1 broker, because min.insync.replicas is 1.',
+      right: 'They succeed when each such follower',
+    },
+    {
       steps: 'produce b x; broker kill 3; explain b-0',
       wrong: 'If you only wait, you lose 1 record after an acknowledgement (b-0).',
       right: 'Still in the ISR, but not keeping up: broker 3.',

@@ -45,6 +45,9 @@ export const fixedPlays: Readonly<Record<string, Play>> = {
     fault clear; broker start 1`,
     { profile: '3.9-kraft', config: unclean },
   ),
+  'the ISR is too small until a follower has caught up': play(
+    'replication catch-up 30s; broker stop 2; broker start 2; fault pause 1; explain a-0',
+  ),
   'a stale broker wakes up': play('fault pause 1; clock advance 1m; produce a x#; broker stop 2 3; fault clear', {
     config: unclean,
   }),

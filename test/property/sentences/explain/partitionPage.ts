@@ -1,7 +1,7 @@
 import { consume, isServed } from '../clients';
 import { type Hearing, type Judges, judge, partOfValue } from '../judge';
 import { idsIn, isInternal } from '../moment';
-import { aWhileMs, isDisturbed, runs } from '../trials';
+import { aWhileMs, isDisturbed, refuses, runs } from '../trials';
 import { counted, nodes, number, partitionName, textLike, word } from '../values';
 import { failsWrite, partitionOf, takesWrite, waitsFor } from './symptoms';
 
@@ -41,10 +41,17 @@ async function succeedsInTheEnd(hearing: Hearing): Promise<boolean | undefined> 
   return result.exitCode === 0;
 }
 
-const failsInTheEnd = async (hearing: Hearing) => {
+/** A producer that tries again can outlast an ISR that is too small for a while. A write in that while must fail. */
+async function failsWithSmallIsr(hearing: Hearing): Promise<boolean | undefined> {
   const hasSucceeded = await succeedsInTheEnd(hearing);
-  return hasSucceeded === undefined ? undefined : !hasSucceeded;
-};
+  if (hasSucceeded !== true) return hasSucceeded === undefined ? undefined : true;
+  for (let ms = 1000; ms <= aWhileMs; ms += 1000) {
+    const then = await hearing.now.after(`kafka-lab clock advance ${ms}ms`);
+    const partition = then.partition(partitionOf(hearing).name);
+    if (refuses(partition)) return failsWrite(then, partition);
+  }
+  return false;
+}
 
 const source = textLike("set for the topic|the brokers' value|the controller's value");
 
@@ -180,7 +187,7 @@ export const partitionPageJudges: Judges = {
   ),
   'They fail when the ISR has fewer than {0}, because min.insync.replicas is {1}.': judge(
     [counted('broker'), number],
-    (hearing, _, minIsr) => partitionOf(hearing).configuredMinIsr === minIsr && failsInTheEnd(hearing),
+    (hearing, _, minIsr) => partitionOf(hearing).configuredMinIsr === minIsr && failsWithSmallIsr(hearing),
   ),
   'They succeed when each such follower has the record or has left the ISR. Writes with acks=1 do not wait.': judge(
     [],
