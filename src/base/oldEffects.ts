@@ -171,6 +171,8 @@ export const oldEffects = {
   realTimeRunsFetchSteps: '1.13.0',
   /** A segment is as new as the records that the leader has lost from it, so retention deletes it later. */
   divergedRecordsDelayRetention: '1.13.0',
+  /** A broker learns the decisions that follow its cut link or its freeze in the same millisecond. */
+  decisionsOvertakeFaults: '1.13.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

@@ -35,7 +35,7 @@ export function noteUnreadWrite(view: ClusterView, connection: BrokerConnection,
   const leaders = frozenLeaders.get(connection) ?? new Map<string, FrozenLeader>();
   if (leaders.get(keyOf(current))?.frozenSinceMs === frozenSinceMs) return;
   const partition =
-    metadataCutSinceMs <= frozenSinceMs ? view.partitionKnownTo(id, current) : view.partitionAt(current, frozenSinceMs);
+    metadataCutSinceMs <= frozenSinceMs ? view.partitionKnownTo(id, current) : view.partitionAtFreezeOf(id, current);
   if (partition?.leader !== id) return;
   const log = view.replicaLogs(current).get(id) ?? emptyLog(id);
   leaders.set(keyOf(current), { partition, log, frozenSinceMs, startOffset: view.startOffset(id) });

@@ -1,6 +1,6 @@
 import { type ClusterNode, noLeader } from './cluster';
 import type { Cut } from './faults';
-import { cutSinceMs } from './links';
+import { cutSinceMs, isCutBy, type LinkEnd } from './links';
 import { isBroker, lastHeartbeatMs } from './liveness';
 import type { LoggedRecord } from './records';
 
@@ -28,13 +28,19 @@ export interface LinkState {
   readonly zooKeeperLostMs: number | undefined;
   /** The elections of controllers and the ends of sessions, newest first. They are slow to read. */
   readonly roleChanges: () => readonly LoggedRecord[];
-  readonly oldEffects: { readonly messagesShareLinks: boolean; readonly laterCutRenewsMetadata: boolean };
+  /** The offset of the history at which a link was cut. */
+  readonly offsetOfCut: (cut: Cut) => number | undefined;
+  /** The offset of the last election of a controller at this cluster time (ms). */
+  readonly offsetOfElection: (timeMs: number) => number | undefined;
+  readonly oldEffects: Readonly<
+    Record<'messagesShareLinks' | 'laterCutRenewsMetadata' | 'decisionsOvertakeFaults', boolean>
+  >;
 }
 
 /** With `offset`, it lies just before that record, because several decisions can have the same time. */
 interface Moment {
   readonly timeMs: number;
-  readonly offset?: number;
+  readonly offset?: number | undefined;
 }
 
 /** Since when each kind of message has not arrived. */
@@ -63,7 +69,8 @@ export function withBlockedMessages(node: ClusterNode, state: LinkState): Cluste
 
 function blocksInKraft(broker: ClusterNode, state: LinkState): Blocks {
   const sinceMs = state.controller && cutSinceMs(cutsSinceElection(state), broker, state.controller);
-  return { heartbeatsMs: sinceMs, requestsMs: sinceMs, decisions: at(sinceMs) };
+  const decisions = state.controller && beginOfSilence(broker, state.controller, state);
+  return { heartbeatsMs: sinceMs, requestsMs: sinceMs, decisions };
 }
 
 function blocksWithZooKeeper(broker: ClusterNode, state: LinkState): Blocks {
@@ -71,13 +78,13 @@ function blocksWithZooKeeper(broker: ClusterNode, state: LinkState): Blocks {
   const cuts = cutsSinceElection(state);
   const heartbeatsMs = cutSinceMs(cuts, broker, 'zookeeper');
   const toControllerMs = controller && cutSinceMs(cuts, broker, controller);
-  const fromController = at(controller && cutSinceMs(cuts, controller, broker));
+  const fromController = controller && beginOfSilence(controller, broker, state);
   if (oldEffects.messagesShareLinks) {
     const isRenewed = oldEffects.laterCutRenewsMetadata && fromController !== undefined;
     const decisions = isRenewed ? fromController : earlier(fromController, at(heartbeatsMs));
     return { heartbeatsMs, requestsMs: toControllerMs ?? heartbeatsMs, decisions };
   }
-  const sessionEnd = heartbeatsMs === undefined ? undefined : endOfSession(broker, heartbeatsMs, state);
+  const sessionEnd = heartbeatsMs === undefined ? undefined : endOfSession(broker, state);
   const lastHeard = earlier(fromController, beginOfUnheardControllers(broker, state));
   return { heartbeatsMs, requestsMs: toControllerMs ?? sessionEnd?.timeMs, decisions: earlier(lastHeard, sessionEnd) };
 }
@@ -89,26 +96,53 @@ function cutsSinceElection({ cuts, controllerSinceMs }: LinkState): readonly Cut
   );
 }
 
+/** Since when `from` cannot connect to `to`. */
+function beginOfCut(from: LinkEnd, to: LinkEnd, state: LinkState, cuts = state.cuts): Moment | undefined {
+  const hasOffsets = !state.oldEffects.decisionsOvertakeFaults;
+  return cuts
+    .filter((cut) => isCutBy(cut, from, to))
+    .map((cut): Moment => ({ timeMs: cut.sinceMs, offset: hasOffsets ? state.offsetOfCut(cut) : undefined }))
+    .reduce<Moment | undefined>(earlier, undefined);
+}
+
+/** Since when the link that carries the present controller's decisions is cut. See `cutsSinceElection`. */
+function beginOfSilence(from: LinkEnd, to: LinkEnd, state: LinkState): Moment | undefined {
+  const begins = state.cuts.map((cut) => {
+    const begin = beginOfCut(from, to, state, [cut]);
+    if (!begin || typeof cut.other !== 'number' || begin.timeMs > state.controllerSinceMs) return begin;
+    const election = electionAt(state.controllerSinceMs, state);
+    return earlier(begin, election) === begin ? election : begin;
+  });
+  return begins.reduce(earlier, undefined);
+}
+
+/** The election of a controller at this cluster time (ms). Its first decisions have the same time. */
+export function electionAt(timeMs: number, { offsetOfElection, oldEffects }: LinkState): Moment {
+  return { timeMs, offset: oldEffects.decisionsOvertakeFaults ? undefined : offsetOfElection(timeMs) };
+}
+
 /** Undefined while the session lasts. A session that ended before the cut counts as ended by it. */
-function endOfSession(broker: ClusterNode, cutMs: number, { roleChanges }: LinkState): Moment | undefined {
+function endOfSession(broker: ClusterNode, state: LinkState): Moment | undefined {
   if (broker.registered) return undefined;
-  const end = roleChanges().find(
-    ({ record }) => record.type === 'UnregisterBrokerRecord' && record.brokerId === broker.id,
-  );
-  return end && end.timeMs > cutMs ? end : at(cutMs);
+  const cut = beginOfCut(broker, 'zookeeper', state)!;
+  const end = state
+    .roleChanges()
+    .find(({ record }) => record.type === 'UnregisterBrokerRecord' && record.brokerId === broker.id);
+  return end && end.timeMs > cut.timeMs ? end : cut;
 }
 
 /** The last moment at which a controller reached the broker, if a cut is older than the present controller. */
 function beginOfUnheardControllers(broker: ClusterNode, state: LinkState): Moment | undefined {
-  const cutFromMs = (id: number): number | undefined => cutSinceMs(state.cuts, { id, role: 'broker' }, broker);
+  const cutFrom = (id: number): Moment | undefined => beginOfCut({ id, role: 'broker' }, broker, state);
   if (state.cuts.length === 0) return undefined;
-  if (state.controller && (cutFromMs(state.controller.id) ?? Infinity) > state.controllerSinceMs) return undefined;
+  const { controller, controllerSinceMs } = state;
+  if (controller && (cutFrom(controller.id)?.timeMs ?? Infinity) > controllerSinceMs) return undefined;
   let begin: Moment | undefined;
   for (const election of state.roleChanges()) {
-    const { record, timeMs } = election;
+    const { record } = election;
     if (record.type !== 'ControllerChangeRecord' || record.controllerId === noLeader) continue;
-    const cutMs = cutFromMs(record.controllerId);
-    if (cutMs === undefined || cutMs > timeMs) return earlier(begin, at(cutMs));
+    const cut = cutFrom(record.controllerId);
+    if (!cut || cut.timeMs > election.timeMs || (cut.offset ?? -1) > election.offset) return earlier(begin, cut);
     begin = election;
   }
   return begin;

@@ -91,8 +91,8 @@ export interface ClusterState extends LogView {
   partitionKnownTo(brokerId: number, partition: Partition): Partition | undefined;
   /** Like `partitionKnownTo`, as the broker tells it to clients. It has only what the controller has sent to it. */
   partitionInMetadataOf(brokerId: number, partition: Partition): Partition | undefined;
-  /** A partition with the leader, ISR and epochs that it had at this time (ms). Undefined if it did not exist yet. */
-  partitionAt(partition: Partition, timeMs: number): Partition | undefined;
+  /** A partition with the leader, ISR and epochs that it had when this broker froze. Undefined if it did not exist. */
+  partitionAtFreezeOf(brokerId: number, partition: Partition): Partition | undefined;
   /** Links that are cut now. */
   cuts(): readonly Cut[];
   /** Links that are slow now. */

@@ -1,4 +1,5 @@
 import { Addresses } from './addresses';
+import { electionAt, type LinkState } from './blockedMessages';
 import type { ClusterNode } from './cluster';
 import type { Cut, FaultOf } from './faults';
 import { isLinked } from './linkedNodes';
@@ -56,13 +57,16 @@ export function reachesBroker(view: ClusterView, from: number, to: number): bool
  * - `controllerCutSinceMs`: the controller's address is wrong, so the broker's requests do not reach it.
  * - `metadataCutSinceMs`: the broker's own address is wrong, so it gets no metadata updates.
  */
-export function withWrongAddresses(node: ClusterNode, cuts: readonly Cut[], controllerId: number): ClusterNode {
+export function withWrongAddresses(node: ClusterNode, state: LinkState, controllerId: number): ClusterNode {
+  const { cuts } = state;
   const cutFromController = cuts.find(
     ({ node: id, affectedPeer }) => id === node.id && affectedPeer && affectedPeer !== 'brokers',
   );
   const cutToController = cuts.find(({ node: id, affectedPeer }) => id === controllerId && affectedPeer === 'brokers');
+  const election = cutFromController?.affectedPeer === 'new-controller' && electionAt(cutFromController.sinceMs, state);
   return {
     ...node,
+    ...(election && election.offset !== undefined && { firstMissedOffset: election.offset }),
     ...(cutToController && node.id !== controllerId && { controllerCutSinceMs: cutToController.sinceMs }),
     ...(cutFromController && {
       metadataCutSinceMs: cutFromController.affectedPeer === 'controller' ? neverInformedMs : cutFromController.sinceMs,

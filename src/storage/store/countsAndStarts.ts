@@ -32,6 +32,11 @@ export function lastProcessRecord(file: Statements, nodeId: number): NodeProcess
   return record?.type === 'NodeProcessRecord' ? record : undefined;
 }
 
+/** The history's offset of `lastProcessRecord`. */
+export function lastProcessOffset(file: Statements, nodeId: number): number | undefined {
+  return processChanges(file, nodeId).at(-1)?.offset;
+}
+
 /** The history's offset at which a node's latest process started. It is -1 if it started with the cluster. */
 export function startOffset(file: Statements, nodeId: number): number {
   return file.cached('event', `start ${nodeId}`, () => {

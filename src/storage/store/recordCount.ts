@@ -44,7 +44,7 @@ export class RecordCount {
   }
 
   /** The offset of the last record that is not later than a time (ms), by binary search; -1 if there is none. */
-  private lastOffsetUpTo(untilMs: number): number {
+  lastOffsetUpTo(untilMs: number): number {
     const nearest = this.file.sql('SELECT offset, time_ms FROM record WHERE offset <= ? ORDER BY offset DESC LIMIT 1');
     const find = (offset: number) => (nearest.raw().get(offset) ?? [-1, untilMs]) as [offset: number, timeMs: number];
     let low = -1;

@@ -24,7 +24,13 @@ import type { LoggedRecord, MigrationPhase, NodeProcessRecord, RecordType } from
 import type { ClusterView, Controller } from '../../sim/model/turn';
 import type { StoredConfigType } from '../../sim/model/unusedConfigs';
 import { withoutZooKeeperSinceMs } from '../../sim/model/zooKeeperState';
-import { lastProcessRecord, partitionCounts, registrationAfter, startOffset } from './countsAndStarts';
+import {
+  lastProcessOffset,
+  lastProcessRecord,
+  partitionCounts,
+  registrationAfter,
+  startOffset,
+} from './countsAndStarts';
 import { EarlierPartitions } from './earlierPartitions';
 import { lastOffsetBefore } from './history';
 import { wholeRecord } from './historyRows';
@@ -117,17 +123,15 @@ export class StateView extends LogsView implements ClusterView {
     const nodes = this.nodesAsStored();
     if (cuts.length === 0 && zooKeeperLostMs === undefined) return nodes;
     const active = this.activeController();
-    const laterCutRenewsMetadata = hasOldEffect(this, 'laterCutRenewsMetadata');
-    const messagesShareLinks = hasOldEffect(this, 'messagesShareLinks');
-    const inputs = [cuts, nodes, active, zooKeeperLostMs, messagesShareLinks, laterCutRenewsMetadata];
+    const oldEffects = {
+      laterCutRenewsMetadata: hasOldEffect(this, 'laterCutRenewsMetadata'),
+      messagesShareLinks: hasOldEffect(this, 'messagesShareLinks'),
+      decisionsOvertakeFaults: hasOldEffect(this, 'decisionsOvertakeFaults'),
+    };
+    const inputs = [cuts, nodes, active, zooKeeperLostMs, ...Object.values(oldEffects)];
     const cached = this.cache.linkedNodes;
     if (cached?.inputs.every((input, at) => input === inputs[at])) return cached.nodes;
-    const result = withLinkEffects(this, nodes, {
-      cuts,
-      isKraft,
-      zooKeeperLostMs,
-      oldEffects: { messagesShareLinks, laterCutRenewsMetadata },
-    });
+    const result = withLinkEffects(this, nodes, { cuts, isKraft, zooKeeperLostMs, oldEffects });
     this.cache.linkedNodes = { inputs, nodes: result };
     return result;
   }
@@ -165,8 +169,10 @@ export class StateView extends LogsView implements ClusterView {
     return first !== undefined && (first.timeMs > metadataCutSinceMs || first.offset >= firstMissedOffset);
   }
 
-  partitionAt(partition: Partition, timeMs: number): Partition | undefined {
-    return this.earlierPartitions.partition(partition, timeMs);
+  partitionAtFreezeOf(brokerId: number, partition: Partition): Partition | undefined {
+    this.newRecords.flush();
+    const endOffset = hasOldEffect(this, 'decisionsOvertakeFaults') ? undefined : lastProcessOffset(this, brokerId);
+    return this.earlierPartitions.partition(partition, this.node(brokerId)!.processSinceMs, endOffset);
   }
 
   electionsSince(sinceMs: number): Iterable<Election> {

@@ -65,6 +65,42 @@ describe.each(testedProfiles)('cut links: %s', (profile) => {
       expect(await console.ok(producer)).toContain('"acked":0');
     });
 
+  if (!isKRaft)
+    test('a broker with a wrong address misses the first decisions of a new controller', async () => {
+      const alter = 'kafka-configs --bootstrap-server localhost:9094 --alter --broker 3 --add-config';
+      await console.ok(init, create('1:2:3'), `${alter} advertised.listeners=PLAINTEXT://nowhere:9094`);
+      await console.ok('kafka-lab broker kill 1', 'kafka-lab clock advance 20s');
+      const leaders = (view) =>
+        [2, 3].map((id) => view.partitionKnownTo(id, view.partition(view.topic('a'), 0)).leader);
+      expect(console.withSession((session) => session.read(leaders))).toEqual([2, 1]);
+    });
+
+  describe('commands in one millisecond count in their order', () => {
+    const election = 'kafka-leader-election --bootstrap-server localhost:9092 --election-type preferred';
+    const elect = `${election} --all-topic-partitions`;
+    const cut = `kafka-lab fault cut 3 ${isKRaft ? 'controllers' : 1}`;
+    beforeEach(async () => void (await console.ok(init, create('2:3'), 'kafka-lab broker restart 2')));
+
+    test.each([
+      ['misses an election right after its cut', [cut, elect], '1 lost'],
+      ['knows an election right before its cut', [elect, cut], 'none of these lost'],
+      ['knows an election between two cuts', [cut, 'kafka-lab fault clear', elect, cut], 'none of these lost'],
+    ])('a leader %s', async (_, commands, losses) => {
+      await console.ok(...commands);
+      await console.run(...write(9094, 'x', '1'));
+      expect(await console.ok('kafka-lab fault clear', 'kafka-lab ledger a')).toContain(`1 acknowledged, ${losses}`);
+    });
+
+    test.each([
+      ['misses an election right after its freeze', ['kafka-lab fault pause 3', elect], 3],
+      ['knows an election right before its freeze', [elect, 'kafka-lab fault pause 3'], 2],
+    ])('a leader %s', async (_, commands, leader) => {
+      await console.ok(...commands);
+      const known = (view) => view.partitionAtFreezeOf(3, view.partition(view.topic('a'), 0));
+      expect(console.withSession((session) => session.read(known)).leader).toBe(leader);
+    });
+  });
+
   test('a leader that does not know of its successor accepts writes, and deletes them when it returns', async () => {
     await console.ok(init, create('1:2:3'), `kafka-lab fault cut 1 ${isKRaft ? 'controllers' : 'zookeeper'}`);
     await console.ok('kafka-lab clock advance 30s');
