@@ -64,8 +64,9 @@ export function* repairsBesidesRestoring(
   const size = Math.min(...ofTopic.map((each) => countedReplicas(view, each)));
   const lowering = alterTopic(view, partition, '--add-config', `min.insync.replicas=${size}`);
   yield { kind: 'lower-min-isr', text: ['Lower min.insync.replicas.'], commands: [lowering], isSafe: false };
+  // Such a broker names an old leader, or has not heard of the partition.
   const misleadsProducers = ({ id, process }: ClusterNode) =>
-    process === 'running' && (view.partitionKnownTo(id, partition)?.leader ?? leader) !== leader;
+    process === 'running' && view.partitionKnownTo(id, partition)?.leader !== leader;
   // Only the coordinators write Kafka's own topics.
   if (isInternalTopic(partition.topic) || brokers.some(misleadsProducers)) return;
   if (unreachableBroker(view, leader).length === 0)
