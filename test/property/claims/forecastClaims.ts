@@ -8,9 +8,18 @@ import { type Hearing, type PartitionHearing, runRepair } from './hearing';
 import { servers } from './layouts';
 import { type Probe, sorted } from './probe';
 
-function hasNewLoss(before: Probe, after: Probe): boolean {
+function newLosses(before: Probe, after: Probe): readonly string[] {
   const earlier = new Set(before.read(lostRecordsIn));
-  return after.read(lostRecordsIn).some((each) => !earlier.has(each));
+  return after.read(lostRecordsIn).filter((each) => !earlier.has(each));
+}
+
+/** The records that these commands and the wait after them lose. */
+function lossesAfter(hearing: Hearing, commands: Diagnosis['repairs'][number]['commands']) {
+  return hearing.cluster.withCopy(async (copy) => {
+    await runRepair(hearing, copy, commands);
+    copy.wait();
+    return newLosses(hearing.cluster, copy);
+  });
 }
 
 export async function judgeClusterPage(hearing: PartitionHearing): Promise<void> {
@@ -49,12 +58,11 @@ async function judgeLossWarnings(hearing: Hearing, diagnoses: readonly Diagnosis
     // Another kind of fix can begin with the same command.
     const warning = `can lose records.*Remove the cause.*\\n +\\$ ${commands[0]!.slice(0, 3).join(' ')}`;
     const isWarned = !isSafe && new RegExp(warning).test(page);
-    await cluster.withCopy(async (copy) => {
-      await runRepair(hearing, copy, commands);
-      copy.wait();
-      const loses = hasNewLoss(cluster, copy);
-      expect('a fix can lose records only if it does', loses === isWarned, { commands, isWarned });
-    });
+    const losses = await lossesAfter(hearing, commands);
+    // A loss that comes without the fix too is not its price, but the page must tell of it.
+    const excused = page.includes('which waiting loses too') ? await lossesAfter(hearing, []) : [];
+    const loses = losses.some((each) => !excused.includes(each));
+    expect('a fix can lose records only if it does', loses === isWarned, { commands, isWarned });
   }
 }
 
@@ -123,7 +131,7 @@ export async function judgeRehearsal({ cluster, status, expect, skip, watch }: H
     if (!copy.exists) return skip('a deletion has ended after the repair');
     const hasOne = copy.read((view) => view.controller.isAvailable(view));
     expect('a rehearsal says whether a controller remains', hasController === hasOne, claim);
-    expect('a rehearsal names its lost records', lostRecords > 0 || !hasNewLoss(cluster, copy), claim);
+    expect('a rehearsal names its lost records', lostRecords > 0 || newLosses(cluster, copy).length === 0, claim);
     const counted = offline + belowMinIsr + waiting + interrupted;
     if (outage?.withoutLeaderMs)
       expect('a partition is interrupted only temporarily', copy.state().answers && counted > 0, outage);

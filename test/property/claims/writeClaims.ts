@@ -1,4 +1,5 @@
 // Claims about writes, about the ISR, and about moves.
+import { unreachableBroker } from '../../../src/features/advice/explain/cluster/broker';
 import { type PartitionHearing, runRepair } from './hearing';
 
 export async function judgeWrite({ cluster, answer, status, expect, skip }: PartitionHearing): Promise<void> {
@@ -24,7 +25,9 @@ export async function judgeWrite({ cluster, answer, status, expect, skip }: Part
 export async function judgeStaleLeaders({ cluster, answer, expect, skip }: PartitionHearing): Promise<void> {
   for (const claim of answer.staleLeaders ?? [])
     await cluster.withCopy(async (copy) => {
-      const isWritten = await copy.writeOnce('1', claim.broker);
+      // A broker with a wrong address answers the first request, but the producer then asks the others.
+      const isReached = copy.read((view) => unreachableBroker(view, claim.broker).length === 0);
+      const isWritten = isReached && (await copy.writeOnce('1', claim.broker));
       if (!isWritten) return skip('another fault keeps a producer from a stale leader');
       const { heldBy, batch } = copy.fates().get('probe')!;
       const isOnStaleLeader = heldBy.includes(claim.broker) && batch.leaderEpoch === claim.leaderEpoch;
