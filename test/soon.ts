@@ -9,7 +9,7 @@ const quietStartMs = { processor: 45, wall: 45 };
  * The most that a busy machine may stretch a limit. Other processes add little processor time, but much real time.
  * Beyond these factors, a slow machine cannot be told from slow code.
  */
-const maxStretch = { processor: 4, wall: 10 };
+export const maxStretch = { processor: 4, wall: 10 };
 
 export type Clock = keyof typeof quietStartMs;
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { clusterViolations } from '../../src/sim/cluster/invariants';
 import { isLong, printFigure } from '../long';
 import { hasFailedToShow, showingCommands, statusCommand } from '../showing';
-import { expectWithinTimeLimit } from '../soon';
+import { expectWithinTimeLimit, maxStretch } from '../soon';
 import { planText, type Walk, walks } from './commands';
 import { Console } from './console';
 
@@ -31,7 +31,8 @@ let commands = 0;
  * its own.
  */
 async function runWalk({ init, steps }: Walk, { isFirstRun = false } = {}): Promise<string> {
-  const console = new Console(planText, longestMs, wallTickMs);
+  // The console ends a command only when no slowness of the machine can explain its time.
+  const console = new Console(planText, longestMs * maxStretch.processor, wallTickMs);
   const printed: string[] = [];
   try {
     for (const { line, input, waitMs } of [{ line: init, input: '', waitMs: 0 }, ...steps]) {
@@ -71,7 +72,8 @@ async function expectToBeShown(console: Console): Promise<void> {
   const status = await console.run(statusCommand);
   expect(status.exitCode, status.err).toBe(0);
   for (const command of showingCommands(status.out, console.home)) {
-    const { exitCode, err } = await console.run(command);
+    const { exitCode, err, tookMs } = await console.run(command);
+    expectWithinTimeLimit(tookMs, longestMs, command);
     expect(hasFailedToShow(command, exitCode, err), `${command}: ${err}`).toBe(false);
   }
 }
