@@ -20,7 +20,7 @@ const count = Number(process.env.KAFKA_LAB_WALKS ?? (isLong ? longCount : 0));
 const numbers =
   count > 0
     ? Array.from({ length: count }, (_, index) => seed + index)
-    : [7, 8, 9, 10, 11, 12, 13, 15, 16, 18, 3760, 100138576, 257564742, 66459555, 66459620];
+    : [7, 8, 9, 10, 11, 12, 13, 15, 16, 18, 3760, 100138576, 257564742, 66459555, 66459620, 331468354];
 
 const lateStart = (time: string) => `replication catch-up ${time}, broker stop 2, produce t a1, broker start 2`;
 const throttleOf = (rate: number) =>

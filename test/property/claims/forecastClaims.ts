@@ -3,6 +3,7 @@
 import { parsePartitionName } from '../../../src/base/protocol/topicPartition';
 import type { DisplacedLeaders } from '../../../src/features/advice/explain/cluster/displacedLeaders';
 import type { Diagnosis } from '../../../src/features/advice/explain/diagnosis/diagnosis';
+import { commandLines } from '../../../src/features/advice/explain/diagnosis/diagnosisPage';
 import { lostRecordsIn } from '../lostRecords';
 import { type Hearing, type PartitionHearing, runRepair } from './hearing';
 import { servers } from './layouts';
@@ -47,6 +48,16 @@ async function judgeDisplacedLeaders({ cluster, expect }: Hearing, claim: Displa
   });
 }
 
+/** Each fix "Remove the cause" of a page, with its commands and the lines below them. */
+function shownRemovals(page: string) {
+  const fixes = page.matchAll(/^( *)(A .*: Remove the cause\.)\n((?:\1 {2}\$ .*\n)+)((?:\1 {4}.*\n)*)/gm);
+  return Array.from(fixes, ([, , introduction, commands, outcome]) => ({
+    introduction: introduction!,
+    commands: commands!.replace(/^ *\$ /gm, '').trimEnd(),
+    outcome: outcome!,
+  }));
+}
+
 /** Other repairs, such as a lower minimum ISR, only make a loss more likely, which no trial shows. */
 async function judgeLossWarnings(hearing: Hearing, diagnoses: readonly Diagnosis[]): Promise<void> {
   const { cluster, expect } = hearing;
@@ -54,13 +65,14 @@ async function judgeLossWarnings(hearing: Hearing, diagnoses: readonly Diagnosis
     .flatMap(({ repairs }) => repairs)
     .filter(({ kind, newLeader }) => kind === 'restore' && !newLeader);
   const page = removals.every(({ isSafe }) => isSafe) ? '' : (await cluster.run('kafka-lab explain')).out;
-  for (const { commands, isSafe } of removals) {
-    // Another kind of fix can begin with the same command.
-    const warning = `can lose records.*Remove the cause.*\\n +\\$ ${commands[0]!.slice(0, 3).join(' ')}`;
-    const isWarned = !isSafe && new RegExp(warning).test(page);
+  for (const removal of removals) {
+    const { commands, isSafe } = removal;
+    const shown = shownRemovals(page).filter((each) => each.commands === commandLines(removal).join('\n'));
+    const isWarned = !isSafe && shown.some(({ introduction }) => introduction.includes('can lose records'));
     const losses = await lossesAfter(hearing, commands);
     // A loss that comes without the fix too is not its price, but the page must tell of it.
-    const excused = page.includes('which waiting loses too') ? await lossesAfter(hearing, []) : [];
+    const tellsOfWaiting = shown.some(({ outcome }) => outcome.includes('which waiting loses too'));
+    const excused = tellsOfWaiting ? await lossesAfter(hearing, []) : [];
     const loses = losses.some((each) => !excused.includes(each));
     expect('a fix can lose records only if it does', loses === isWarned, { commands, isWarned });
   }
