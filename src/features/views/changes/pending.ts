@@ -15,11 +15,13 @@ import { nodesPhrase } from './nodes';
 
 type TimerKind = DueCause['rule'];
 
-/** The timers that a user waits for, each with what has not happened yet. {0} are the nodes of all such timers. */
+/**
+ * The timers that a user waits for, each with what has not happened yet. {0} are the nodes of all such timers.
+ * `stopped-fetching` is only a check, which leaves an idle follower in the ISR. The end of its session removes it.
+ */
 const awaitedTimers: Readonly<Partial<Record<TimerKind, Sentence>>> = {
   'session-expired': 'The cluster has not noticed the failure of {0} yet.',
   'controller-lost': 'The quorum has not elected a new controller yet.',
-  'stopped-fetching': 'The ISR still includes {0}, so writes with acks=all wait.',
   'fell-behind': 'The ISR still includes {0}, so writes with acks=all wait.',
   'came-up': 'Not in the cluster yet: {0}.',
   'caught-up': 'Still catching up: {0}.',

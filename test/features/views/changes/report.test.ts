@@ -60,6 +60,17 @@ test.each(['4.3-kraft', '2.8-zk'])('after a kill on %s, the offered wait brings 
   expect(await show(/kafka-lab clock advance \d+s/.exec(report)![0])).toContain('orders-0: broker 2 leads now.');
 });
 
+test('the wait for a dead follower lasts until its session ends, although its leader checks the ISR earlier', async () => {
+  const { show } = await cluster({ init: '--profile 3.9-zk --broker-config replica.lag.time.max.ms=5000' });
+  expect(await show('broker kill 3')).toContain(
+    lines(
+      'The cluster has not noticed the failure of broker 3 yet.',
+      'Let that time pass: kafka-lab clock advance 18s',
+    ),
+  );
+  expect(await show('clock advance 18s')).toContain('orders-0: 2 of 3 replicas are in sync.');
+});
+
 test('a stopped broker leads nothing, although no controller is left to replace it', async () => {
   const { show } = await cluster({ init: '--profile 2.8-zk' });
   const report = await show('broker stop 1 2 3');
