@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isLong } from '../long';
+import { seed } from '../seed';
 import { fixedPlays } from './sentences/fixedPlays';
 import { Court, type Output, type Scene } from './sentences/judge';
 import { outputs } from './sentences/outputs';
@@ -20,7 +21,7 @@ const withRows = (scene: Scene, ...rows: string[]): Scene => ({ ...scene, rows }
 async function expectTrueSentences(played: Play, courts: readonly Court[]): Promise<void> {
   for await (const scene of scenesOf(played))
     for (const court of courts) {
-      const story = [played.profile, ...scene.typed.map(({ command }) => command), ...scene.rows].join('\n');
+      const story = [JSON.stringify(played), ...scene.typed.map(({ command }) => command), ...scene.rows].join('\n');
       expect(await court.output.faultsOf(court, scene), story).toEqual([]);
     }
 }
@@ -183,10 +184,8 @@ test('the fixed plays produce each kind of sentence, and each is true', { timeou
   expect(unproduced, 'Add a play to fixedPlays.ts, or delete the sentence').toEqual([]);
 });
 
-test('each sentence after a random command is true', { timeout: 7_200_000 }, async () => {
-  const courts = newCourts();
-  await fc.assert(
-    fc.asyncProperty(randomPlays, (each) => expectTrueSentences(each, courts)),
-    { numRuns: isLong ? 600 : 30, endOnFailure: true },
-  );
-});
+// Each play is a test, so that one long run shows all its findings.
+test.each(fc.sample(randomPlays, { numRuns: isLong ? 600 : 30, seed }))(
+  `each sentence is true in random play %# of seed ${seed}`,
+  (played) => expectTrueSentences(played, newCourts()),
+);
