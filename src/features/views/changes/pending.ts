@@ -5,8 +5,9 @@ import { shellText } from '../../../base/text/shell';
 import type { DueCause } from '../../../sim/model/causes';
 import { noLeader } from '../../../sim/model/cluster';
 import { copyEndMs } from '../../../sim/model/copyRate';
-import { isBroker, isDownWithSession } from '../../../sim/model/liveness';
+import { canCatchUp, isBroker, isDownWithSession } from '../../../sim/model/liveness';
 import type { ClusterView, DueEvent } from '../../../sim/model/turn';
+import { reachesBroker } from '../../../sim/model/wrongAddresses';
 import { dueEvents } from '../../../sim/timers/dueEvents';
 import type { ClockMode } from '../../../storage/sessions/clock';
 import { suggested } from '../../common/command/hints/suggestedCommand';
@@ -64,11 +65,12 @@ export function pendingFindings(view: ClusterView, clockMode: ClockMode): readon
 
 function isAwaited(view: ClusterView, { cause }: DueEvent): boolean {
   if (cause.rule !== 'caught-up') return cause.rule in awaitedTimers;
-  // Without a controller or a leader, time brings no follower into the ISR.
-  if (!view.controller.isAvailable(view)) return false;
+  const { id } = cause.node;
+  // Without a controller, a session or a link to the leader, time brings no follower into the ISR.
+  if (!view.controller.isAvailable(view) || !canCatchUp(view.node(id)!)) return false;
   // Every follower of a new leader has this timer, also one that is in sync.
-  for (const partitions of view.partitionsOnBroker(cause.node.id, 'out-of-sync')) {
-    if (partitions.some(({ leader }) => leader !== noLeader)) return true;
+  for (const partitions of view.partitionsOnBroker(id, 'out-of-sync')) {
+    if (partitions.some(({ leader }) => leader !== noLeader && reachesBroker(view, id, leader))) return true;
   }
   return false;
 }

@@ -71,6 +71,15 @@ test('the wait for a dead follower lasts until its session ends, although its le
   expect(await show('clock advance 18s')).toContain('orders-0: 2 of 3 replicas are in sync.');
 });
 
+test.each(['controllers', '1'])('no wait is offered for a follower that is cut off from %s', async (other) => {
+  const { piped, show } = await cluster();
+  await piped('replication catch-up 30s', 'broker stop 3');
+  expect(await show('broker start 3')).toContain('Still catching up: broker 3.');
+  await piped(`fault cut 3 ${other}`);
+  expect(await show('clock advance 10s')).not.toMatch(/Still catching up|Let that time pass/);
+  expect(await show('fault clear')).toContain('Let that time pass');
+});
+
 test('a stopped broker leads nothing, although no controller is left to replace it', async () => {
   const { show } = await cluster({ init: '--profile 2.8-zk' });
   const report = await show('broker stop 1 2 3');
