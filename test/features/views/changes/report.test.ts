@@ -80,6 +80,20 @@ test.each(['controllers', '1'])('no wait is offered for a follower that is cut o
   expect(await show('fault clear')).toContain('Let that time pass');
 });
 
+test.each([
+  ['an election', 'broker stop 2, replication catch-up 1m, broker start 2, produce orders paid', 'broker kill 1'],
+  [
+    'a lost disk',
+    'produce orders paid, broker kill 1 2 --after 1s, fault lose-disk 1 2 --after 2s',
+    'broker start 1 2',
+  ],
+])('a wait gets a warning if a pending command loses records by %s', async (_, steps, pending) => {
+  const topic = '--replica-assignment 1:2 --config unclean.leader.election.enable=true';
+  const { piped, show } = await cluster({ init: '--profile 3.9-zk', topic });
+  await piped(...steps.split(', '));
+  expect(await show(`${pending} --after 30s`)).toContain('Careful, waiting loses 1 acknowledged record of orders-0.');
+});
+
 test('a stopped broker leads nothing, although no controller is left to replace it', async () => {
   const { show } = await cluster({ init: '--profile 2.8-zk' });
   const report = await show('broker stop 1 2 3');

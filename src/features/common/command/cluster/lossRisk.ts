@@ -15,12 +15,14 @@ import { commonEndOffset } from '../../../../sim/rules/lineage';
 export function partitionAtRisk(view: ClusterView, change: Change): Partition | undefined {
   const keepsLeaders = change === 'recovery' && view.faults().length === 0 && view.controller.isAvailable(view);
   const steadyIds = keepsLeaders ? servingBrokerIds(view) : new Set<number>();
+  // A command that waits because of --after can end any leader, and take the records of any replica.
+  const isAtRisk = view.scheduledActions().some(({ problem }) => !problem)
+    ? (each: Partition) => [...view.replicaLogs(each).values()].some(({ endOffset }) => endOffset > 0)
+    : (each: Partition) => lacksRecords(view, each, possibleLeaders(view, each, steadyIds));
   const topics = view.topics().filter(({ deleting }) => !deleting);
   topics.sort((one, other) => Number(isInternalTopic(one.name)) - Number(isInternalTopic(other.name)));
   for (const topic of topics) {
-    const found = view
-      .partitions(topic)
-      .find((each) => lacksRecords(view, each, possibleLeaders(view, each, steadyIds)));
+    const found = view.partitions(topic).find(isAtRisk);
     if (found) return found;
   }
   return undefined;
