@@ -15,7 +15,9 @@ export function isBlocked(now: Moment, partition: Partition): boolean {
 }
 
 async function settingOf(now: Moment, name: string): Promise<string | undefined> {
-  const { out } = await now.ask(`kafka-configs ${now.server} --describe --all --broker ${now.brokers.find(runs)!.id}`);
+  // A tool cannot ask a broker that has not registered.
+  const { id } = now.brokers.find((each) => runs(each) && each.state === 'alive') ?? now.brokers.find(runs)!;
+  const { out } = await now.ask(`kafka-configs ${now.server} --describe --all --broker ${id}`);
   return new RegExp(`^  ${name}=(\\S*)`, 'm').exec(out)?.[1];
 }
 
