@@ -159,6 +159,11 @@ describe('the judges find known faults of explain', () => {
       right: 'Consumers cannot read 1 record of b-0',
     },
     {
+      steps: 'fault cut 1 2; broker stop 3; explain',
+      wrong: 'Broker 2 leads b-0, but does not answer.',
+      right: 'Broker 2 leads b-0, but has missed its new leader epoch.',
+    },
+    {
       steps: 'broker kill 3; explain b-0',
       wrong: 'They fail when the ISR has fewer than 1 broker, because min.insync.replicas is 1.',
       right: 'They succeed when each such follower',

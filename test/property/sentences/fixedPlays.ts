@@ -144,6 +144,7 @@ export const fixedPlays: Readonly<Record<string, Play>> = {
     explain a-0`,
     { partitions: 5 },
   ),
+  'a leader misses its new epoch': play('fault cut 1 2; broker restart 3; explain; explain b-0', { profile: '3.9-zk' }),
   'racks are shared': play('broker add --rack other; explain a', { partitions: 7, init: settings('broker.rack=one') }),
   'many commands are due': play(
     `broker start 1 --after 1s; clock advance 2s

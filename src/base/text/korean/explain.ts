@@ -128,6 +128,8 @@ export const explainSentences = {
 
   // Why a partition has no leader.
   'Why it has no leader:': '리더가 없는 이유:',
+  'Broker {0} is the leader, but has missed the new leader epoch:':
+    '브로커 {0}{이/가} 리더이지만 새 리더 에포크를 전달받지 못했습니다:',
   'Broker {0} is still listed as the leader, but does not answer:':
     '브로커 {0}{은/는} 아직 리더로 표시되지만 응답하지 않습니다:',
   'The cluster has not noticed yet, because the session of the broker has not expired.':
@@ -169,6 +171,8 @@ export const explainSentences = {
 
   // Writes.
   'Writes:': '쓰기:',
+  'The leader can still take writes in its old epoch. A follower in the new epoch does not copy them.':
+    '리더는 이전 에포크로 쓰기를 계속 받을 수 있습니다. 새 에포크를 아는 팔로워는 이 레코드를 복제하지 않습니다.',
   'Producers wait for a leader. They fail if none answers in time.':
     '프로듀서는 리더를 기다립니다. 제때 응답하는 리더가 없으면 쓰기가 실패합니다.',
   'They succeed, even with acks=all: the ISR size is {0}, and min.insync.replicas is {1} ({2}).':

@@ -16,6 +16,8 @@ export const findingSentences = {
 
   // Writes and commits that fail.
   '{0} has no leader.': '{0}에 리더가 없습니다.',
+  'Broker {0} leads {1}, but has missed its new leader epoch.':
+    '{1}의 리더인 브로커 {0}{이/가} 새 리더 에포크를 전달받지 못했습니다.',
   'Broker {0} leads {1}, but does not answer.': '{1}의 리더인 브로커 {0}{이/가} 응답하지 않습니다.',
   'Writes to {0} with acks=all wait. Still in the ISR, but not keeping up: {1}.':
     '{0}의 acks=all 쓰기가 대기합니다. ISR에 남아 있지만 리더를 따라가지 못하는 팔로워: {1}.',

@@ -1,6 +1,7 @@
 import { groupBy } from '../../../base/protocol/perTopic';
 import type { Phrase } from '../../../base/text/phrase';
-import { noLeader } from '../../../sim/model/cluster';
+import { noLeader, type Partition } from '../../../sim/model/cluster';
+import { isOpenToClients } from '../../../sim/model/linkedNodes';
 import { isSameIncarnation } from '../../../sim/model/liveness';
 import type { ClusterView } from '../../../sim/model/turn';
 import type { PartitionOverview } from './partitions';
@@ -42,6 +43,15 @@ export function staleLeaders(view: ClusterView, partitions: readonly PartitionIn
       return [(leader ?? noLeader) === noLeader ? { ...stale, isOffline: true as const } : stale];
     }),
   );
+}
+
+/** Whether the listed leader has missed a new leader epoch, and still takes writes in the one that it knows. */
+export function leadsInOldEpoch(view: ClusterView, partition: Partition): boolean {
+  const { leader, leaderEpoch } = partition;
+  if (!isolatedBrokers(view).includes(leader) || view.isOffline(partition, leader)) return false;
+  if (view.node(leader)!.process !== 'running' || !isOpenToClients(view, leader)) return false;
+  const known = view.partitionKnownTo(leader, partition);
+  return known?.leader === leader && known.leaderEpoch < leaderEpoch;
 }
 
 /** Sentences about each broker that still leads. */

@@ -3,7 +3,7 @@ import { type Hearing, type Judges, judge, partOfValue } from '../judge';
 import { idsIn, isInternal } from '../moment';
 import { aWhileMs, isDisturbed, refuses, runs } from '../trials';
 import { counted, nodes, number, partitionName, textLike, word } from '../values';
-import { failsWrite, partitionOf, takesWrite, waitsFor } from './symptoms';
+import { failsWrite, leadsInOldEpoch, partitionOf, takesWrite, waitsFor } from './symptoms';
 
 const ids = textLike('[\\d,]+?(?=, )|none');
 
@@ -97,6 +97,9 @@ export const partitionPageJudges: Judges = {
   'It has no leader': judge([], (hearing) => partitionOf(hearing).listedLeader === null),
   'Broker {0} leads it': judge([number], (hearing, id) => partitionOf(hearing).listedLeader === id),
   'Broker {0} is not in the ISR': judge([number], (hearing, id) => !partitionOf(hearing).isr.includes(id)),
+  'Broker {0} is the leader, but has missed the new leader epoch:': judge([number], (hearing, id) =>
+    leadsInOldEpoch(hearing.now, partitionOf(hearing), id),
+  ),
   'Broker {0} is still listed as the leader, but does not answer:': judge(
     [number],
     (hearing, id) => partitionOf(hearing).listedLeader === id && failsWrite(hearing.now, partitionOf(hearing), '1'),
@@ -167,6 +170,10 @@ export const partitionPageJudges: Judges = {
       const isRemoved = named.ids.every((id) => isr.includes(id) && !replicas.includes(id));
       return isRemoved && (await hearing.now.later(aWhileMs)).partition(name).listedLeader === null;
     },
+  ),
+  'The leader can still take writes in its old epoch. A follower in the new epoch does not copy them.': judge(
+    [],
+    (hearing) => leadsInOldEpoch(hearing.now, partitionOf(hearing), partitionOf(hearing).listedLeader),
   ),
   'Producers wait for a leader. They fail if none answers in time.': judge([], (hearing) =>
     failsWrite(hearing.now, partitionOf(hearing), '1'),

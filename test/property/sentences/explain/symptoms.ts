@@ -21,6 +21,12 @@ export async function takesWrite(now: Moment, name: string): Promise<boolean> {
   return cleared.takesWrite(name);
 }
 
+/** Only a cut link hides an epoch from a leader. It then still takes a write with acks=1. */
+export function leadsInOldEpoch(now: Moment, partition: Partition, id: number | null): Verdict | Promise<Verdict> {
+  if (partition.listedLeader !== id || !now.hasFault('cut')) return false;
+  return isInternal(partition) ? undefined : now.takesWrite(partition.name, '1');
+}
+
 /** A leader that has missed a decision knows a larger ISR. */
 export const waitsFor = (now: Moment, partition: Partition, { ids }: Nodes) =>
   ids.every((id) => (now.hasFault('cut') ? partition.replicas : partition.isr).includes(id)) &&
@@ -43,6 +49,9 @@ const troubled = (has: (now: Moment, partition: Partition) => Verdict | Promise<
 
 export const symptomJudges: Judges = {
   '{0} has no leader.': judge([partitionName], ({ now }, name) => now.partition(name).listedLeader === null),
+  'Broker {0} leads {1}, but has missed its new leader epoch.': judge([number, partitionName], ({ now }, id, name) =>
+    leadsInOldEpoch(now, now.partition(name), id),
+  ),
   'Broker {0} leads {1}, but does not answer.': judge(
     [number, partitionName],
     ({ now }, id, name) => now.partition(name).listedLeader === id && failsWrite(now, now.partition(name), '1'),

@@ -23,6 +23,7 @@ import { creationProblems, outageOf, storesState } from '../../../views/status/i
 import { type OffsetProblem, offsetProblems } from '../../../views/status/offsetProblems';
 import { reassignmentOf, reassignmentText } from '../../../views/status/reassignments';
 import { replacedBrokers } from '../../../views/status/replacedBrokers';
+import { leadsInOldEpoch } from '../../../views/status/staleLeaders';
 import { unreachableBroker } from '../cluster/broker';
 import { deletionText } from '../cluster/topicOrigin';
 import { leaderCandidates } from '../partition/nextLeader';
@@ -69,7 +70,10 @@ const partitionFacts = {
     ];
     if (leader === noLeader) return [['{0} has no leader.', name], ...whyNoneTakesOver(view, partition), ...notes];
     if (hasActiveLeader(view, partition)) return [];
-    return [['Broker {0} leads {1}, but does not answer.', leader, name], ...unreachableBroker(view, leader), ...notes];
+    const sentence = leadsInOldEpoch(view, partition)
+      ? 'Broker {0} leads {1}, but has missed its new leader epoch.'
+      : 'Broker {0} leads {1}, but does not answer.';
+    return [[sentence, leader, name], ...unreachableBroker(view, leader), ...notes];
   },
   'no-writes'(view, partition): readonly Phrase[] {
     const { topic, leader, isr } = partition;

@@ -57,11 +57,7 @@ export function printPartition(printer: ExplainPrinter, answer: PartitionAnswer)
     printDiagnoses(printer, [each]);
   }
   if (offline) {
-    printer.printHeading(
-      leader === noLeader
-        ? ['Why it has no leader:']
-        : ['Broker {0} is still listed as the leader, but does not answer:', leader],
-    );
+    printer.printHeading(offlineHeading(answer));
     if (answer.writes.outcome === 'deleting') printer.printText(deletionText(topic), indent);
     // The lines below name this cause, which no trial can remove.
     const hasOwnCause = leader === noLeader && removedFromReplicas(partition).length > 0;
@@ -90,6 +86,13 @@ export function printPartition(printer: ExplainPrinter, answer: PartitionAnswer)
   if (answer.impossibleTopic) printer.printText(impossibleTopicText(answer.impossibleTopic));
   if (answer.copy) for (const line of copyTexts(answer.copy)) printer.printText(line);
   printSummary(printer, answer.diagnoses);
+}
+
+function offlineHeading({ partition: { leader }, writes }: PartitionAnswer): Phrase {
+  if (leader === noLeader) return ['Why it has no leader:'];
+  return writes.outcome === 'old-epoch'
+    ? ['Broker {0} is the leader, but has missed the new leader epoch:', leader]
+    : ['Broker {0} is still listed as the leader, but does not answer:', leader];
 }
 
 /** A copy does not know what the disks of the real cluster have. */
@@ -233,6 +236,8 @@ function* writesLines(answer: PartitionAnswer): Iterable<Phrase> {
       : ['Producers wait for a leader. They fail if none answers in time.'];
     return;
   }
+  if (outcome === 'old-epoch')
+    return yield ['The leader can still take writes in its old epoch. A follower in the new epoch does not copy them.'];
   if (writes.areRefused)
     return yield ['The leader of {0} refuses every record as too large.', partitionText(answer.partition)];
   if (outcome !== 'succeeds' && !refusesAcksAll) {

@@ -13,6 +13,7 @@ import type { ClusterView } from '../../../../sim/model/turn';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { smallestBatch } from '../../../common/command/cluster/smallestBatch';
 import { hangingFollowers, unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
+import { leadsInOldEpoch } from '../../../views/status/staleLeaders';
 import { trialCause, type Words } from '../diagnosis/trials';
 import { diskRepair } from '../repairs/repairs';
 
@@ -30,7 +31,7 @@ type WaitingOutcome = 'succeeds-later' | 'fails-later' | 'times-out' | 'may-time
 /** Whether the partition accepts writes, and why. */
 export interface WriteStatus {
   /** What becomes of a write with acks=all that arrives at the leader now. */
-  readonly outcome: 'succeeds' | WaitingOutcome | 'refused' | 'no-leader' | 'deleting';
+  readonly outcome: 'succeeds' | WaitingOutcome | 'refused' | 'no-leader' | 'old-epoch' | 'deleting';
   /** How a failure of such writes ends. */
   readonly recovery?: Recovery;
   /** All writes are refused, even those with acks=1. */
@@ -100,9 +101,10 @@ export function writeStatus(view: StoredCluster, partition: Partition, isOffline
   const waitFor = isOffline ? [] : hangingFollowers(view, partition);
   const isTooLarge = unmeetableSizeLimit(view, partition) !== undefined;
   const canChangeIsr = reachesController(view, leader);
+  const hasNoLeader = isOffline && !leadsInOldEpoch(view, partition);
   const outcome = (): WriteStatus['outcome'] => {
     if (view.topic(topic)!.deleting) return 'deleting';
-    if (isOffline) return 'no-leader';
+    if (isOffline) return hasNoLeader ? 'no-leader' : 'old-epoch';
     if (isUnderMinIsr || isTooLarge) return 'refused';
     if (waitFor.length === 0) return 'succeeds';
     if (!canChangeIsr) return 'may-time-out';
@@ -110,8 +112,8 @@ export function writeStatus(view: StoredCluster, partition: Partition, isOffline
   };
   return {
     outcome: outcome(),
-    areRefused: isOffline || isTooLarge,
-    areRefusedWithAll: isOffline || isUnderMinIsr || isTooLarge,
+    areRefused: hasNoLeader || isTooLarge,
+    areRefusedWithAll: hasNoLeader || (!isOffline && isUnderMinIsr) || isTooLarge,
     waitFor,
     canChangeIsr,
     isHighWatermarkHeld: !isOffline && isUnderMinIsr && view.profile.strictMinIsr,
