@@ -60,7 +60,7 @@ test.each(['4.3-kraft', '2.8-zk'])('after a kill on %s, the offered wait brings 
   expect(await show(/kafka-lab clock advance \d+s/.exec(report)![0])).toContain('orders-0: broker 2 leads now.');
 });
 
-test('the wait for a dead follower lasts until its session ends, although its leader checks the ISR earlier', async () => {
+test('the wait for a dead follower lasts until its session ends, although the ISR is checked earlier', async () => {
   const { show } = await cluster({ init: '--profile 3.9-zk --broker-config replica.lag.time.max.ms=5000' });
   expect(await show('broker kill 3')).toContain(
     lines(
