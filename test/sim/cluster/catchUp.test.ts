@@ -70,7 +70,7 @@ test('a link keeps the time that is left', async () => {
   ])
     await sender.run(line);
   await receiver.run('kafka-lab open - --yes', { input: (await sender.run('kafka-lab share')).stdout });
-  expect((await receiver.run('kafka-lab status')).stdout).toContain('It needs at least 40.0 s more');
+  expect((await receiver.run('kafka-lab status')).stdout).toContain('needs at least 40.0 s more');
 });
 
 test('a broker that returns without a start needs no time', async () => {
@@ -117,7 +117,7 @@ test('a replica in the ELR can lead before it has caught up', async () => {
   await busyCluster();
   await lab('broker stop 3', 'broker stop 1', 'produce pay uncommitted --acks 1', 'broker start 1', 'broker stop 2');
   expect([partition().leader, logEnd(1)]).toEqual([1, 1]);
-  expect(await lab('status')).not.toContain('Broker 1 is catching up');
+  expect(await lab('status')).not.toContain('Broker 1 needs at least');
 });
 
 test('status and explain name it, and call it no fault', async () => {
@@ -127,9 +127,17 @@ test('status and explain name it, and call it no fault', async () => {
   expect(data.brokers[0].catchingUpUntilMs).toBe(data.nowMs + 45_000);
   for (const command of ['status', 'explain pay-0', 'explain broker 1', 'replication show pay-0']) {
     const text = await lab(command);
-    expect(text).toContain('catching up');
+    expect(text).toMatch(/catching up|Broker 1 needs at least 45\.0 s more to catch up/);
     expect(text).not.toMatch(/\bfault|slow/i);
   }
+});
+
+test('status does not say that a broker catches up while it is cut off', async () => {
+  await startBehind();
+  await lab('fault cut 1 controllers', 'clock advance 10s');
+  const text = await lab('status');
+  expect(text).toContain('Broker 1 needs at least 35.0 s more to catch up.');
+  expect(text).not.toContain('Broker 1 is catching up');
 });
 
 test('a rehearsal waits after each start, and does not count on a broker that is catching up', async () => {

@@ -140,7 +140,7 @@ test('a rolling restart and settle wait for the copy', async () => {
 
 test('status names the rest of a copy', async () => {
   const lab = await afterMissing('2:1', slowRate, write(4));
-  expect(await lab.outputOf('kafka-lab status')).toContain('Broker 1 is catching up. It needs at least 4');
+  expect(await lab.outputOf('kafka-lab status')).toContain('Broker 1 needs at least 4');
 });
 
 test.each([

@@ -308,7 +308,6 @@ export const findingSentences = {
     '{0}. 보통 컨테이너 안과 밖의 클라이언트에는 리스너가 따로 필요합니다',
   'broker {0} has started, but is still catching up': '브로커 {0}{이/가} 시작됐지만 아직 따라잡는 중',
   'Started, but still catching up: {0}.': '시작됐지만 아직 따라잡는 중: {0}.',
-  'Broker {0} is catching up. It needs at least {1} more.':
-    '브로커 {0}{이/가} 리더를 따라잡는 중입니다. 최소 {1} 더 걸립니다.',
+  'Broker {0} needs at least {1} more to catch up.': '브로커 {0}{이/가} 리더를 따라잡으려면 최소 {1} 더 걸립니다.',
   'A broker that starts needs {0} to catch up.': '브로커를 시작하면 따라잡는 데 {0} 걸립니다.',
 } as const;

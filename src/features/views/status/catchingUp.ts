@@ -19,5 +19,5 @@ export function catchingUpNotes(view: ClusterView, ids: readonly number[]): read
 /** A throttle, a fault or a missing leader can keep the broker out of an ISR for longer. */
 function brokerTexts(id: number, untilMs: number | undefined, nowMs: number): readonly Message[] {
   if (untilMs === undefined) return [];
-  return [['Broker {0} is catching up. It needs at least {1} more.', id, durationPhrase(Math.max(0, untilMs - nowMs))]];
+  return [['Broker {0} needs at least {1} more to catch up.', id, durationPhrase(Math.max(0, untilMs - nowMs))]];
 }

@@ -118,14 +118,11 @@ export const nodeJudges: Judges = {
     [number, counted('partition')],
     ({ now }, id, count) => holdsUp(now, id, count),
   ),
-  'Broker {0} is catching up. It needs at least {1} more.': judge(
-    [number, duration],
-    async ({ now }, id, { minMs }) => {
-      const countIn = ({ allPartitions }: Moment) =>
-        allPartitions.filter(({ leader, isr }) => leader !== id && isr.includes(id)).length;
-      return isDisturbed(now, minMs) ? undefined : countIn(await now.later(minMs - 1)) <= countIn(now);
-    },
-  ),
+  'Broker {0} needs at least {1} more to catch up.': judge([number, duration], async ({ now }, id, { minMs }) => {
+    const countIn = ({ allPartitions }: Moment) =>
+      allPartitions.filter(({ leader, isr }) => leader !== id && isr.includes(id)).length;
+    return isDisturbed(now, minMs) ? undefined : countIn(await now.later(minMs - 1)) <= countIn(now);
+  }),
   'A broker that starts needs {0} to catch up.': judge([duration], ({ typed }, wait) =>
     typed.some(({ command }) => wait.is(1000 * Number(/catch-up (\d+)s/.exec(command)?.[1]))),
   ),
