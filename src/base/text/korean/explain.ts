@@ -78,8 +78,8 @@ export const explainSentences = {
   'Group {0}': '그룹 {0}',
   'Its coordinator is broker {0}, because that broker leads {1}.':
     '코디네이터는 브로커 {0}입니다. 이 브로커가 {1}의 리더이기 때문입니다.',
-  'It has no coordinator, because {0} has no leader that answers. This partition stores the offsets of the group.':
-    '코디네이터가 없습니다. 이 그룹의 오프셋을 보관하는 {0}에 응답하는 리더가 없습니다.',
+  'It has no coordinator, because {0} has no working leader. This partition stores the offsets of the group.':
+    '코디네이터가 없습니다. 이 그룹의 오프셋을 보관하는 {0}에 정상 동작하는 리더가 없습니다.',
   'Its members wait. They cannot join, commit or read their offsets. They go on when {0} has a leader.':
     '멤버는 그룹 참여도, 오프셋 커밋과 조회도 하지 못하고 기다립니다. {0}에 리더가 생기면 다시 동작합니다.',
   'Its next consumer follows auto.offset.reset: earliest reads all stored records, and latest skips them.':

@@ -49,7 +49,7 @@ export const findingSentences = {
   '{0} After a follower has left the ISR, this release moves it only with the next write.':
     '{0} 이 버전에서는 팔로워가 ISR에서 빠진 뒤 다음 쓰기가 있어야 하이 워터마크가 움직입니다.',
   'the offsets of {0} are unknown, because no leader answers': '응답하는 리더가 없어서 {0}의 오프셋을 알 수 없음',
-  '{0} has no leader that answers': '{0}에 응답하는 리더가 없음',
+  '{0} has no working leader': '{0}에 정상 동작하는 리더가 없음',
   'group {0} has no coordinator': '그룹 {0}에 코디네이터가 없음',
   'Group {0} has lost its commit of offset {1} in {2}: {3}.':
     '{0} 그룹이 {2}에 커밋한 오프셋 {1}{이/가} 유실되었습니다: {3}.',
@@ -58,8 +58,8 @@ export const findingSentences = {
   // What keeps a replica out of the ISR.
   'the log directory with the replica of broker {0} has failed':
     '브로커 {0}의 레플리카가 있는 로그 디렉터리에 장애가 남',
-  'broker {0} cannot catch up while {1} has no leader that answers':
-    '{1}에 응답하는 리더가 없어서 브로커 {0}{이/가} 따라잡을 수 없음',
+  'broker {0} cannot catch up while {1} has no working leader':
+    '{1}에 정상 동작하는 리더가 없어서 브로커 {0}{이/가} 따라잡을 수 없음',
   'the fault slow-follower keeps broker {0} from fetching':
     'slow-follower 장애 때문에 브로커 {0}{이/가} fetch하지 못함',
   'broker {0} cannot reach the leader, broker {1}': '브로커 {0}{이/가} 리더인 브로커 {1}에 접속하지 못함',

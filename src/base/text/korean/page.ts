@@ -274,8 +274,8 @@ export const pageSentences = {
   observer: '옵저버',
   'Consumer groups': '컨슈머 그룹',
   'Group {0} is {1} and has {2}. Its coordinator is broker {3}.': '그룹 {0}: {1}, {2}. 코디네이터는 브로커 {3}입니다.',
-  'Group {0} has no coordinator, because {1} has no leader that answers.':
-    '그룹 {0}에 코디네이터가 없습니다. {1}에 응답하는 리더가 없습니다.',
+  'Group {0} has no coordinator, because {1} has no working leader.':
+    '그룹 {0}에 코디네이터가 없습니다. {1}에 정상 동작하는 리더가 없습니다.',
   '{0} It continues at {1}.': '{0} 이어서 읽을 위치: {1}.',
   'offset {0} of {1}': '{1}의 오프셋 {0}',
   'no committed offset': '커밋한 오프셋 없음',

@@ -54,8 +54,8 @@ export const statusSentences = {
     '브로커 {0}{이/가} 복제하지 않지만 아직 {1}의 ISR에 있습니다. 이 브로커가 ISR에서 빠질 때까지 acks=all 쓰기는 대기합니다.',
   'The cluster will notice it at {0} (in {1}).': '클러스터는 {1} 뒤({0})에 장애를 감지합니다.',
   'No controller is active that could replace it.': '대신할 브로커를 정할 활성 컨트롤러가 없습니다.',
-  'Group {0} has no coordinator: {1} has no leader that answers ({2})':
-    '그룹 {0}에 코디네이터가 없습니다. {1}에 응답하는 리더가 없습니다({2})',
+  'Group {0} has no coordinator: {1} has no working leader ({2})':
+    '그룹 {0}에 코디네이터가 없습니다. {1}에 정상 동작하는 리더가 없습니다({2})',
 
   // Tables.
   Broker: '브로커',

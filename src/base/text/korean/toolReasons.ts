@@ -33,6 +33,7 @@ export const toolReasonSentences = {
   'The transaction coordinator fails.': '트랜잭션 코디네이터가 동작하지 않습니다.',
   'The deletion of {0} waits': '{0} 토픽의 삭제가 끝나지 않았습니다',
   'The leader of {0} does not answer': '{0}의 리더가 응답하지 않습니다',
+  'The leader of {0} has missed its new epoch': '{0}의 리더가 새 에포크를 전달받지 못했습니다',
   '{0}, and no controller can elect another': '{0}. 새 리더를 선출할 컨트롤러도 없습니다',
   '{0} has no leader, because none of its in-sync replicas can lead':
     'ISR의 어느 레플리카도 리더가 될 수 없어 {0}에 리더가 없습니다',

@@ -38,7 +38,7 @@ function existingGroup(view: StoredCluster, id: string): Group | undefined {
   const topic = view.topic(offsetsTopic);
   const place = topic && view.partition(topic, coordinatorPartition(id, view.partitionCount(topic)));
   if (group || !place || hasActiveLeader(view, place) || hasOldChecks(view)) return group;
-  const reason: Message = ['{0} has no leader that answers', partitionText(place)];
+  const reason: Message = ['{0} has no working leader', partitionText(place)];
   throw new NotFoundError(['group {0} has no coordinator', id], [reason]);
 }
 

@@ -59,7 +59,7 @@ function problemsByTopic(
 
 function refusalOf(view: StoredCluster, reachability: Reachability, partition: Partition): Phrase | undefined {
   const name = partitionText(partition);
-  if (!hasActiveLeader(view, partition)) return ['{0} has no leader that answers', name];
+  if (!hasActiveLeader(view, partition)) return ['{0} has no working leader', name];
   if (clientPlaces.every((place) => reachability.whyUnreachable(place, view.node(partition.leader)!)))
     return ['no client can reach the leader of {0}', name];
   const minIsr = effectiveMinIsr(view, partition);

@@ -50,11 +50,7 @@ function failedDir(view: ClusterView, id: number): Obstacle {
 export function fetchObstacle(view: ClusterView, partition: Partition, id: number): Obstacle | undefined {
   if (view.isOffline(partition, id)) return failedDir(view, id);
   if (!hasActiveLeader(view, partition)) {
-    const text: Phrase = [
-      'broker {0} cannot catch up while {1} has no leader that answers',
-      id,
-      partitionText(partition),
-    ];
+    const text: Phrase = ['broker {0} cannot catch up while {1} has no working leader', id, partitionText(partition)];
     return { kind: 'no-leader', nodes: [id], text };
   }
   return (

@@ -72,7 +72,7 @@ export function waitingTexts(overview: ClusterOverview): readonly Phrase[] {
       coordinator === null
         ? [
             [
-              'Group {0} has no coordinator: {1} has no leader that answers ({2})',
+              'Group {0} has no coordinator: {1} has no working leader ({2})',
               group,
               offsetsPartition,
               explainCommand(group),

@@ -42,7 +42,7 @@ describe.each(['4.3-kraft', '2.8-zk'])('%s', (profile) => {
   });
 
   test.each([
-    ['orders-0 has no leader that answers', ['kafka-lab broker kill 1']],
+    ['orders-0 has no working leader', ['kafka-lab broker kill 1']],
     ['no client can reach the leader of orders-0', ['kafka-lab fault cut 1 clients']],
     ['a write to orders-0 waits for broker 2', ['kafka-lab broker kill 2']],
     [

@@ -111,7 +111,7 @@ export const groupJudges: Judges = {
       for (const partition of now.partitions) if (((await groupRow(now, group, partition))?.lag ?? 0) < 0) aheadCount++;
     return named + count === aheadCount;
   }),
-  'Group {0} has no coordinator: {1} has no leader that answers ({2})': judge(
+  'Group {0} has no coordinator: {1} has no working leader ({2})': judge(
     [word, partitionName, textLike('kafka-[^)]+')],
     async ({ now }, group, name) => !isServed(now, now.partition(name)) && !(await commits(now, group)),
   ),

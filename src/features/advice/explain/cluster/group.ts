@@ -105,7 +105,7 @@ function* linesOf(group: GroupOverview, partitionExplanation?: PartitionAnswer):
   if (coordinator !== null) yield ['Its coordinator is broker {0}, because that broker leads {1}.', coordinator, place];
   else {
     yield [
-      'It has no coordinator, because {0} has no leader that answers. This partition stores the offsets of the group.',
+      'It has no coordinator, because {0} has no working leader. This partition stores the offsets of the group.',
       place,
     ];
     yield [

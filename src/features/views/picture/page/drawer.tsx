@@ -122,8 +122,7 @@ function Groups({ scene: { groups, partitions } }: { readonly scene: Scene }) {
 }
 
 function groupPhrase({ group, state, members, coordinator, place, offsets }: Scene['groups'][number]): Phrase {
-  if (coordinator === null)
-    return ['Group {0} has no coordinator, because {1} has no leader that answers.', group, place];
+  if (coordinator === null) return ['Group {0} has no coordinator, because {1} has no working leader.', group, place];
   const summary: Phrase = [
     'Group {0} is {1} and has {2}. Its coordinator is broker {3}.',
     group,

@@ -59,6 +59,19 @@ it('gives the cause of a failed kafka-lab produce, but only to a terminal', asyn
   expect((await run(`${produce} 0`)).hints.join()).toContain('reaches no broker: broker 1 was stopped');
 });
 
+it('does not call a leader silent that has only missed its new epoch', async () => {
+  const { run, succeed } = terminalFolder();
+  await succeed('kafka-lab init --seed 7 --profile 2.8-zk');
+  await succeed(`kafka-topics ${server} --create --topic pay --replica-assignment 2:3`);
+  await succeed('kafka-lab fault cut 1 2');
+  await succeed('kafka-lab broker stop 3');
+  await succeed('kafka-lab produce pay a --acks 1');
+  expect((await run('kafka-lab assert "cluster unwritable none"')).out).toContain('pay-0 has no working leader');
+  expect((await run('kafka-lab produce pay b --acks all')).hints.join()).toContain(
+    'The leader of pay-0 has missed its new epoch: broker 1 is cut off from broker 2',
+  );
+});
+
 it('gives no cause of a failed kafka-lab produce during practice', async () => {
   const { run, succeed } = terminalFolder();
   await succeed('kafka-lab practice topics --seed 1');

@@ -4,6 +4,7 @@ import { effectiveMinIsr, hasActiveLeader, isStepwise } from '../../../../../sim
 import { noLeader, type Partition } from '../../../../../sim/model/cluster';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
 import { hangingFollowers } from '../../../../common/obstacles/blockedWrites';
+import { leadsInOldEpoch } from '../../../../views/status/staleLeaders';
 import { causesOf } from '../../diagnosis/causes';
 import { leaderCandidates } from '../../partition/nextLeader';
 import {
@@ -21,13 +22,15 @@ import { blockedBy, explained, type Reason } from './reason';
 const whyCannotLead = (view: StoredCluster, partition: Partition, ids: readonly number[]): Blockers =>
   ids.flatMap((id) => firstOf(ofReplica(view, partition, id), ofMembership(view, id)));
 
-/** Why a client finds no leader that answers. */
+/** Why a client finds no working leader. */
 export function leaderReason(view: StoredCluster, partition: Partition): Reason | undefined {
   const { leader, replicas } = partition;
   const name = partitionText(partition);
   if (leader !== noLeader) {
     const inactive = hasActiveLeader(view, partition) ? [] : whyCannotLead(view, partition, [leader]);
-    const effect: Phrase = ['The leader of {0} does not answer', name];
+    const effect: Phrase = leadsInOldEpoch(view, partition)
+      ? ['The leader of {0} has missed its new epoch', name]
+      : ['The leader of {0} does not answer', name];
     const noElection = inactive.length > 0 && partition.isr.length > 1 ? ofController(view) : [];
     if (noElection.length === 0) return blockedBy(effect, firstOf(inactive, ofBroker(view, leader)), name);
     return blockedBy(['{0}, and no controller can elect another', effect], [...inactive, ...noElection], name);
