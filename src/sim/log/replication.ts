@@ -6,6 +6,7 @@ import { allowedLagMs, minInsyncReplicas } from '../model/effectiveConfig';
 import { asKnownToLeader, knowsEpoch } from '../model/linkedNodes';
 import { isConsideredAlive, isSameIncarnation } from '../model/liveness';
 import { emptyLog, type ReplicaLog } from '../model/log';
+import { planFetchNow } from '../model/quotaUsage';
 import { isInternalTopic } from '../model/topicNames';
 import type { ClusterView, Turn } from '../model/turn';
 import { reachesBroker } from '../model/wrongAddresses';
@@ -193,6 +194,8 @@ export function replicateFrom(
     if (log.startOffset >= newLeaderLog.startOffset || !getsEmptyFetches(turn, partition, id)) continue;
     const deletedUpTo = firstSegmentBase(turn, partition, newLeaderLog);
     logs.set(id, followLogStart(newLeaderLog, truncateOnly(newLeaderLog, log), deletedUpTo));
+    // With nothing left to copy, a throttled follower needs no quota to join the ISR.
+    if (newLeaderLog.startOffset === newLeaderLog.endOffset) planFetchNow(turn, id);
   }
   const awaited = awaitedReplicas(turn, partition);
   const mustWait = (id: number) =>

@@ -101,6 +101,14 @@ export function storeQuotaUsage(turn: Turn, usage: QuotaUsage): void {
   turn.setMeta(quotaUsageMeta, ids.length === 0 ? undefined : JSON.stringify(storedForm(usage, ids)));
 }
 
+/** Brings the next fetch of a throttled broker forward to this moment. */
+export function planFetchNow(turn: Turn, brokerId: number): void {
+  const usage = quotaUsageOf(turn);
+  if (!usage || nextFetchOf(usage, brokerId).kind === 'first') return;
+  const nextFetches = new Map(usage.nextFetches).set(brokerId, { kind: 'planned', atMs: turn.nowMs });
+  storeQuotaUsage(turn, { ...usage, nextFetches });
+}
+
 function storedForm({ nextFetches, ...counts }: QuotaUsage, brokerIds: readonly number[]): StoredUsage {
   const nextFetchMs: Record<number, number | null> = {};
   const freedIds: number[] = [];

@@ -116,6 +116,25 @@ test('a move ends under slower producers, but not under faster ones, and explain
   }
 });
 
+test.each([1, 100])('a follower at %i bytes/s joins the ISR when all that it lacks is deleted', async (rate) => {
+  const lab = new Console(() => '{"version":1,"partitions":[{"topic":"big","partition":0,"offset":-1}]}');
+  onTestFinished(() => lab.remove());
+  const isr = () => lab.withSession((session) => session.read((view) => partitionIn(view).isr.toSorted()));
+  await lab.ok(
+    'kafka-lab init --seed 7 --broker-config replica.fetch.max.bytes=10000',
+    `kafka-topics ${server} --create --topic big --replica-assignment 1:2:3`,
+    `kafka-configs ${server} --alter --topic big --add-config leader.replication.throttled.replicas=*`,
+    `kafka-configs ${server} --alter --broker 1 --add-config leader.replication.throttled.rate=${rate}`,
+    'kafka-lab broker stop 3',
+    write(40),
+    'kafka-lab broker start 3',
+    pass('20s'),
+  );
+  expect(isr()).toEqual([1, 2]);
+  await lab.ok(`kafka-delete-records ${server} --offset-json-file plan:all`, pass('1s'));
+  expect(isr()).toEqual([1, 2, 3]);
+});
+
 test('a move that began under the rule of 1.7.0 keeps the time that it has waited', async () => {
   const lab = await clusterWith40Batches();
   lab.withSession(({ store }) => store.setMeta(replayedReleaseMeta, '1.7.0'));
