@@ -41,6 +41,8 @@ export const rehearsalSentences = {
     '{0} 뒤, 스로틀이 걸린 레플리카가 모두 따라잡으면 재시작합니다',
   'The restarts begin after {0}, with {1} in sync again. An earlier stop can interrupt more partitions.':
     '{0} 뒤, {1}{이/가} 다시 동기화된 상태에서 재시작합니다. 더 일찍 멈추면 더 많은 파티션이 중단될 수 있습니다.',
+  'The restarts begin after {0}, when the cluster has settled. An earlier stop can interrupt more partitions.':
+    '{0} 뒤, 클러스터가 안정되면 재시작합니다. 더 일찍 멈추면 더 많은 파티션이 중단될 수 있습니다.',
   'In sync again after {0}: {1}. An earlier stop can interrupt more partitions. The restarts begin after {2}.':
     '{0} 뒤에 {1}{이/가} 다시 동기화됩니다. 더 일찍 멈추면 더 많은 파티션이 중단될 수 있습니다. 재시작은 {2} 뒤에 시작합니다.',
   'A start fails now, because {0}.': '지금은 시작할 수 없습니다. 이유: {0}',

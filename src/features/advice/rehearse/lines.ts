@@ -56,7 +56,7 @@ export function* lossLines(loss: BrokerLoss, canvas: Canvas, showAll: boolean): 
 /** What is interrupted while the brokers restart one after another. */
 export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: boolean): Iterable<string> {
   const { paint } = canvas;
-  const { restarts, waitedMs, waitedFor, catchUpMs, startFirst, resumeFirst, hasBetterOrder } = result;
+  const { restarts, waitedMs, waitedFor, settledMs, catchUpMs, startFirst, resumeFirst, hasBetterOrder } = result;
   const idsOf = (some: readonly Restart[]) => some.map(({ broker }) => broker).join(', ');
   if (waitedFor?.inSyncMs !== undefined)
     yield* sentenceLines(canvas, [
@@ -75,6 +75,11 @@ export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: b
       'The restarts begin after {0}, with {1} in sync again. An earlier stop can interrupt more partitions.',
       durationPhrase(waitedFor.durationMs),
       brokersPhrase(waitedFor.brokers),
+    ]);
+  else if (settledMs !== undefined)
+    yield* sentenceLines(canvas, [
+      'The restarts begin after {0}, when the cluster has settled. An earlier stop can interrupt more partitions.',
+      durationPhrase(settledMs),
     ]);
   const harmless = restarts.filter(({ outages, losesController }) => outages.length === 0 && !losesController);
   if (harmless.length > 0)

@@ -3,6 +3,7 @@ import { shellLine } from '../../../base/text/shell';
 import { atOnce } from '../../../base/waiting';
 import { voters } from '../../../sim/cluster/kraft/quorum';
 import { killNode, startNode, stopNode } from '../../../sim/cluster/nodes';
+import { hasReplicaOutsideIsr } from '../../../sim/model/catchUp';
 import type { CommandCause } from '../../../sim/model/causes';
 import { type ClusterNode, noLeader } from '../../../sim/model/cluster';
 import { knowledgeOf } from '../../../sim/model/knowledge';
@@ -75,6 +76,8 @@ export interface RollingRestart {
     /** The time until the last of them was in sync. Missing if that is the same. */
     readonly inSyncMs?: number;
   };
+  /** The cluster time (ms) before the first restart, if a running broker is still outside an ISR after it. */
+  readonly settledMs?: number;
   /** The time (ms) of `kafka-lab replication catch-up`. Missing if it is 0. */
   readonly catchUpMs?: number;
   /** Dead brokers that the user should start first, because their partitions or the quorum cannot lose another one. */
@@ -175,9 +178,10 @@ export function restartBrokers(
   if (!session.read((view) => view.controller.quorum.hasMajority(view)))
     throw new CliRefusal(['No controller is active, so a restarted broker cannot return. See: kafka-lab status']);
   const tracker = session.read((view) => new OutageTracker(view));
-  const { faults, stoppedVoters, caughtUpIds } = session.read((view) => {
-    const behindNow = behindBefore.length > 0 ? surveyPartitions(view).outOfSyncIds : new Set();
+  const { faults, stoppedVoters, caughtUpIds, isAnyBehind } = session.read((view) => {
+    const behindNow = new Set(ids.filter((id) => hasReplicaOutsideIsr(view, id)));
     return {
+      isAnyBehind: behindNow.size > 0,
       faults: brokerRisks(view, () => true),
       stoppedVoters: voters(view).filter(({ process }) => process !== 'running'),
       caughtUpIds: behindBefore.filter((id) => !behindNow.has(id)),
@@ -265,6 +269,7 @@ export function restartBrokers(
     restarts,
     waitedMs,
     ...(caughtUpIds.length > 0 && settledMs > 0 && { waitedFor }),
+    ...(isAnyBehind && settledMs > 0 && { settledMs }),
     ...(catchUpMs > 0 && { catchUpMs }),
     startFirst: absentIds(false),
     ...(absentIds(true).length > 0 && { resumeFirst: absentIds(true) }),

@@ -74,6 +74,25 @@ test('a rolling restart gives the time at which a lagging broker is in sync', as
   await succeed('kafka-lab assert "pay-0 isr 1,2,3"');
 });
 
+test('a rolling restart names its wait if a broker leaves the ISR in that time', async () => {
+  const { text, data } = await clusterAfter('init --seed 7', `${create} pay --replica-assignment 2:1`);
+  expect(await text('rehearse restart 1')).not.toContain('The restarts begin');
+  await text('fault cut 1 controllers');
+  expect(await text('rehearse restart 1')).toContain('The restarts begin after 9.0 s, when the cluster has settled.');
+  expect((await data('kafka-lab rehearse restart 1 --no-require-safe')).settledMs).toBe(9000);
+});
+
+test('a rolling restart names its wait if a broker is still behind after it', async () => {
+  const { text } = await clusterAfter(
+    'init --seed 7',
+    `${create} pay --replica-assignment 3:2:1,1:2:3`,
+    'fault slow-follower 1',
+    'produce pay a --partition 0',
+    'broker restart 3',
+  );
+  expect(await text('rehearse restart 2')).toMatch(/The restarts begin after .*, when the cluster has settled/);
+});
+
 test('a rolling restart offers the command that brings a frozen broker back', async () => {
   const setUp = ['init --seed 7', `${create} pay --replica-assignment 1:2`, 'fault pause 1', 'clock advance 1m'];
   const { text, succeed } = await clusterAfter(...setUp);
