@@ -173,6 +173,8 @@ export const oldEffects = {
   divergedRecordsDelayRetention: '1.13.0',
   /** A broker learns the decisions that follow its cut link or its freeze in the same millisecond. */
   decisionsOvertakeFaults: '1.13.0',
+  /** A throttled follower waits for its quota before it joins the ISR, although all that it lacked has been deleted. */
+  followerWaitsForDeletedRecords: '1.13.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

@@ -195,7 +195,8 @@ export function replicateFrom(
     const deletedUpTo = firstSegmentBase(turn, partition, newLeaderLog);
     logs.set(id, followLogStart(newLeaderLog, truncateOnly(newLeaderLog, log), deletedUpTo));
     // With nothing left to copy, a throttled follower needs no quota to join the ISR.
-    if (newLeaderLog.startOffset === newLeaderLog.endOffset) planFetchNow(turn, id);
+    const isLogEmpty = newLeaderLog.startOffset === newLeaderLog.endOffset;
+    if (isLogEmpty && !hasOldEffect(turn, 'followerWaitsForDeletedRecords')) planFetchNow(turn, id);
   }
   const awaited = awaitedReplicas(turn, partition);
   const mustWait = (id: number) =>
