@@ -154,6 +154,15 @@ test.each([
   expect(JSON.parse(await lab.outputOf(rehearse)).data).toMatchObject({ durationMs });
 });
 
+test('while a large copy runs, rehearse reassign needs --additional, as the tool does', async () => {
+  const lab = await cluster('2', slowRate, write(6), reassign('--execute'));
+  writeFileSync(join(lab.home, 'plan.json'), plan);
+  const rehearse = `kafka-lab rehearse reassign ${join(lab.home, 'plan.json')}`;
+  expect((await lab.expectExit(1, rehearse)).err).toContain('Use --additional');
+  expect(await lab.outputOf(`${rehearse} --additional`)).toContain('Verdict: safe');
+  expect((await lab.expectExit(1, reassign('--execute'))).out).toContain('Use --additional');
+});
+
 test('undo takes a new rate back, and a file without a rate copies at once', async () => {
   const lab = await cluster('2:1', 'kafka-lab broker stop 1', write(4), slowRate, 'kafka-lab undo');
   expect(lab.withSession(({ view }) => copyRateOf(view))).toBe(100_000_000);

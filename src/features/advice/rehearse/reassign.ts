@@ -121,8 +121,6 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
     fileSystem().write(planFile, plan);
     const before = copy.use((session) => session.read((view) => surveyPlan(view, toText(plan), options)));
     const { server, plannedMoves, brokers, pace, late, begin, knowledge, faults, unknowns, isLow, isTiny } = before;
-    // The duration is calculated, so the trial need not simulate the copying.
-    copy.use((session) => session.change(causeOf(context), (turn) => setCopyRate(turn, undefined)));
     let failure: JavaException | undefined;
     const { exitCode, texts } = await context.runCall({
       folder,
@@ -151,6 +149,9 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
     if (exitCode !== 0 && wrongLogDirs.length === 0)
       throw refusalOf({ failure, message: toolMessage(texts) }, file, plan, knowledge);
     const { partitions, waitMs, refusedWrites } = await copy.useLastTime((session) => {
+      // The duration is calculated, so the trial need not simulate the copying. This ends running moves too, so it
+      // must follow the tool, which refuses a plan while another one runs.
+      session.change(causeOf(context), (turn) => setCopyRate(turn, undefined));
       session.settle();
       const writes = new TestWrites(session, causeOf(context));
       writes.writeTo(session.read((view) => plannedMoves.flatMap(({ target }) => writeTargetOf(view, target) ?? [])));
