@@ -50,7 +50,7 @@ export interface History {
   /** The records that caused the events of the topics with this name, or of one partition. */
   recordsOfTopic(topic: string, partition?: number): Iterable<HistoryEntry>;
   /** Failed node starts and failed leader elections, from the id `firstId` on. They are not history records. */
-  failedActions(firstId: number): readonly FailedActionEntry[];
+  failedActions(firstId: number, maxCount?: number): readonly FailedActionEntry[];
   /** The offset of the last record; -1 if there is none. */
   lastOffset(): number;
   nextOffset(): number;

@@ -77,7 +77,7 @@ export class NodeLogs {
     const { cluster, offset, lastEntry, lastFailure } = this;
     if (view.clusterId !== cluster.clusterId || view.profile !== cluster.view.profile) return false;
     const [entry] = view.past.records({ firstOffset: offset, lastOffset: offset });
-    const failure = lastFailure && view.past.failedActions(lastFailure.id)[0];
+    const failure = lastFailure && view.past.failedActions(lastFailure.id, 1)[0];
     return view.nowMs >= cluster.nowMs && JSON.stringify([entry, failure]) === JSON.stringify([lastEntry, lastFailure]);
   }
 
@@ -91,9 +91,11 @@ export class NodeLogs {
     cluster.isControllerLogWanted = view
       .nodes()
       .some((node) => isController(node) && cluster.reader.includesNode(node.id));
-    const failures = [...view.past.failedActions((this.lastFailure?.id ?? 0) + 1)];
+    // One at a time, because a film calls this for each turn, and a client's retries can leave thousands of failures.
+    const nextFailure = () => view.past.failedActions((this.lastFailure?.id ?? 0) + 1, 1)[0];
+    let failure = nextFailure();
     const readFailuresBefore = (offset: number): void => {
-      while (failures[0] && failures[0].nextOffset <= offset) this.readFailure(failures.shift()!);
+      for (; failure && failure.nextOffset <= offset; failure = nextFailure()) this.readFailure(failure);
     };
     let turn: HistoryEntry[] = [];
     const range = { firstOffset: this.offset + 1, ...(lastOffset !== undefined && { lastOffset }) };

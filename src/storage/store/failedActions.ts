@@ -11,11 +11,12 @@ export function insertFailedAction(view: StateView, action: FailedAction, nextOf
     .run(nextOffset, view.nowMs, JSON.stringify(action));
 }
 
-export function failedActions(view: StateView, firstId: number): FailedActionEntry[] {
+/** @param maxCount by default -1, which is no limit for SQLite */
+export function failedActions(view: StateView, firstId: number, maxCount = -1): FailedActionEntry[] {
   const rows = view
-    .sql('SELECT id, next_offset, time_ms, data FROM failed_action WHERE id >= ? ORDER BY id')
+    .sql('SELECT id, next_offset, time_ms, data FROM failed_action WHERE id >= ? ORDER BY id LIMIT ?')
     .raw()
-    .all(firstId) as [number, number, number, string][];
+    .all(firstId, maxCount) as [number, number, number, string][];
   return rows.map(([id, nextOffset, timeMs, data]) => ({ id, nextOffset, timeMs, action: JSON.parse(data) }));
 }
 

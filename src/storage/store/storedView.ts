@@ -40,7 +40,7 @@ export class StoredView extends StateView implements StoredCluster {
   readonly past: History = {
     records: (filter) => history(this, filter),
     recordsOfTopic: (topic, partition) => topicHistory(this, topic, partition),
-    failedActions: (firstId) => failedActions(this, firstId),
+    failedActions: (firstId, maxCount) => failedActions(this, firstId, maxCount),
     lastOffset: () => lastOffset(this),
     nextOffset: () => lastOffset(this) + 1,
     commandStarts: () => commandStarts(this),

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { profiles } from '../../../src/base/profiles/profiles';
 import { loadPaint } from '../../../src/base/text/paint';
 import { english } from '../../../src/base/text/phrase';
@@ -132,6 +132,21 @@ test('a broker with a full disk names the reason before it ends', async () => {
   const errors = logReader((id) => id === 2)().filter(({ level }) => level === 'ERROR');
   expect(errors[0]!.exception).toBe('java.io.IOException: No space left on device');
   expect(messagesOf(2).at(-1)).toBe('Shutdown broker because all log dirs in /var/kafka/data-2 have failed');
+});
+
+test('a film reads each failed election only a few times', async () => {
+  await console.ok('kafka-lab init --seed 7 --profile 3.9-zk', create, 'kafka-lab broker stop 2');
+  for (let count = 0; count < 40; count++) {
+    await console.expectExit(1, `kafka-leader-election ${servers} --election-type preferred --all-topic-partitions`);
+    await console.ok('kafka-lab produce orders x --partition 0 --acks 1');
+  }
+  reading((view) => {
+    const storedCount = view.past.failedActions(1).length;
+    expect(storedCount).toBe(40);
+    const reads = vi.spyOn(view.past, 'failedActions');
+    new Film(undefined, english, new LogTail(projectFolder)).framesSinceLastCall(view);
+    expect(reads.mock.results.flatMap(({ value }) => value).length).toBeLessThan(5 * storedCount);
+  });
 });
 
 test('alerts and the latest log lines match the moment that is shown, also in the past and after an undo', async () => {
