@@ -85,6 +85,7 @@ class Walk {
   readonly judge = new Judge();
   private readonly reasons = new Map<string, number | undefined>();
   private writeCount = 0;
+  private hasLeader = false;
   private canRead = false;
   /** A leader that is cut off from a follower and the controller cannot commit. Then unread records may still wait. */
   private hasCutLink = false;
@@ -114,7 +115,7 @@ class Walk {
       );
       this.judge.see(out.match(/^(v|\d+\.)\d+$/gm) ?? [], isRemoval);
     }
-    if (!this.canRead && step.kind === 'cancel') await this.readReturnedValues();
+    if (!this.canRead && (this.hasLeader || step.kind === 'cancel')) await this.readReturnedValues();
     this.compare();
     if (this.canRead) await this.compareSummary();
   }
@@ -123,10 +124,14 @@ class Walk {
     await this.run('kafka-lab clock advance 1m');
     const description = mayFail(await this.shell.run(`kafka-topics ${servers} --describe --topic t`));
     const leader = /Leader: (\d)/.exec(description.out)?.[1];
+    this.hasLeader = leader !== undefined;
     this.canRead = leader !== undefined && (await this.answers(leader));
   }
 
-  /** A cancellation can put a stopped replica with lost records into the ISR. A read must prove their return. */
+  /**
+   * Lost records can return where the judge cannot read: a cancellation puts a stopped replica with them into the ISR,
+   * or an unclean election chooses a replica that is cut off from the clients. A read must prove their return.
+   */
   private async readReturnedValues(): Promise<void> {
     const fates = this.shell.withSession((session) => session.read((view) => [...view.ledger.fates(view.topic('t')!)]));
     const committed = fates.filter(({ fate, removedBy }) => fate === 'committed' && !removedBy).map(valueOf);
@@ -283,6 +288,7 @@ const examples: [Step[]][] = [
   ],
   [[accident('1', 'fault cut 4 2', 0), { kind: 'move', replicas: [3, 4] }, alone(2), alone(4), { kind: 'cancel' }]],
   [[write, alone(3), recover, accident('1', 'fault cut 2 clients', 0), { kind: 'compaction' }, recover]],
+  [[accident('0', 'fault cut 2 clients', 0), { kind: 'disk', broker: 3 }, alone(3), alone(2)]],
   [[alone(2), write, write, { kind: 'compaction' }, { kind: 'disk', broker: 2 }, alone(2)]],
   [
     [
