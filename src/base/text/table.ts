@@ -77,7 +77,20 @@ export function alignedRows(rows: readonly (readonly string[])[]): readonly stri
   return rows.map((row) => padded(row, widths));
 }
 
+/** The latest tables, by their cells. A view that looks for a layout that fits the screen draws most of them again. */
+const recentTables = new Map<string, readonly string[]>();
+const maxRecentTables = 8;
+
 function drawnByLibrary(rows: readonly (readonly string[])[]): readonly string[] {
+  const key = JSON.stringify(rows);
+  const lines = recentTables.get(key) ?? drawTable(rows);
+  recentTables.delete(key);
+  recentTables.set(key, lines);
+  if (recentTables.size > maxRecentTables) recentTables.delete(recentTables.keys().next().value!);
+  return lines;
+}
+
+function drawTable(rows: readonly (readonly string[])[]): readonly string[] {
   if (rows.length === 0) return [];
   const table = new Table({
     chars: noBorders,

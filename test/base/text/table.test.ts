@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { loadPaint } from '../../../src/base/text/paint';
-import { tableLines } from '../../../src/base/text/table';
+import { alignedRows, tableLines } from '../../../src/base/text/table';
 import { ColourCodes } from '../../../src/base/text/visible';
 
 test('a long table is printed row by row, with the same columns as a short one', async () => {
@@ -24,4 +24,17 @@ test('a long table is printed row by row, with the same columns as a short one',
   expect(many.slice(0, few.length)).toEqual(few);
   // There are two tables. More passes show that the rows are read again instead of being kept in memory.
   expect(passesOverRows).toBeGreaterThan(2);
+});
+
+test('a recent table is drawn once, and the same words in other cells are another table', () => {
+  const leaders = () => alignedRows([['orders-0', '1']]);
+  const first = leaders();
+  expect(first).toEqual(['orders-0  1']);
+  expect(alignedRows([['orders-0,1']])).toEqual(['orders-0,1']);
+  expect(alignedRows([['orders-0'], ['1']])).toEqual(['orders-0', '1']);
+  expect(leaders()).toBe(first);
+  for (let partition = 1; partition < 100; partition++) alignedRows([[`orders-${partition}`, '1']]);
+  // A long session does not keep each table.
+  expect(leaders()).not.toBe(first);
+  expect(leaders()).toEqual(first);
 });
