@@ -23,6 +23,7 @@ import {
 } from '../../../../../src/features/course/labs/real/kafkaLabReplacement';
 import { stopNode } from '../../../../../src/sim/cluster/nodes';
 import { projectFolder, Sandbox } from '../../../../process/sandbox';
+import '../../../../useOwnReader';
 import { Served } from '../../../common/wire/served';
 
 let closing: (() => Promise<unknown>)[] = [];
