@@ -58,6 +58,8 @@ const oldFiles = [
   [18, 'version18.zookeeper'],
   [18, 'version18-1.13.0.kraft'],
   [18, 'version18-1.13.0.zookeeper'],
+  [19, 'version19.kraft'],
+  [19, 'version19.zookeeper'],
 ] as const;
 
 const facts = join(import.meta.dirname, 'facts');
