@@ -22,6 +22,8 @@ export interface CommandState {
   readonly isInner?: true;
   /** Replaces the reading of the files that the user names. A drill records and replays these files. */
   readonly readFile?: (path: string) => Uint8Array;
+  /** A drill or its replay runs the command, on the drill's cluster. */
+  readonly isMoveOfDrill?: true;
   /** Lets the command sleep again after Ctrl-C, because it has a prompt of its own. */
   readonly forgetInterrupt?: (() => void) | undefined;
   /** Set for a tool of our own shell. The result is undefined if its `sleep` takes real time. */

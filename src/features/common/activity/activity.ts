@@ -51,7 +51,7 @@ export interface Activity {
   readonly repairOf?: (path: string) => Message;
 
   readonly closedViews?: ClosedViews;
-  /** No hint may say why the cluster fails. */
+  /** Nothing may say why the cluster fails. Printers ask `mayShow`. */
   readonly hidesCauses?: boolean;
   /** The learner must recall the commands, so hints and the Tab key do not give them away. */
   readonly isFromMemory?: boolean;

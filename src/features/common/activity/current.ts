@@ -2,6 +2,7 @@ import { unlessThrown } from '../../../base/unlessFailed';
 import { ClusterFileError } from '../../../host/files/fileErrors';
 import { fileSystem } from '../../../host/host';
 import { join } from '../../../host/paths';
+import { currentCommand } from '../../../host/process/commandState';
 import { activeLab, clusterHome, labsFolderName } from '../../../storage/locations/clusterPaths';
 import { drillLabId, hasSitting, runningDrillFile } from '../../../storage/locations/drillFolder';
 import { practiceLabId } from '../../../storage/locations/practiceFolder';
@@ -27,6 +28,9 @@ const ownActivity: Activity = {
   ],
 };
 
+/** A drill runs a move on the folder of a cluster, which may be a copy. That folder does not show the drill. */
+const moveActivity: Activity = { ...ownActivity, hidesCauses: true };
+
 /** What the learner is doing in the folder `home`. */
 export function activityIn(home: string): Activity {
   const id = activeLab(home);
@@ -44,5 +48,6 @@ export function activityIn(home: string): Activity {
 
 /** The activity for the working directory. Commands that need a removed directory report the error themselves. */
 export function currentActivity(): Activity {
+  if (currentCommand().isMoveOfDrill) return moveActivity;
   return unlessThrown(ClusterFileError, () => activityIn(clusterHome())) ?? ownActivity;
 }

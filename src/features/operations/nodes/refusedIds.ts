@@ -1,6 +1,6 @@
 import { type Message, offering } from '../../../base/text/phrase';
 import { isNodeId } from '../../../sim/model/nodeIds';
-import { currentActivity } from '../../common/activity/current';
+import { mayShow } from '../../common/activity/mayShow';
 import { suggestedCommand } from '../../common/command/hints/suggestedCommand';
 
 const groupsThatChangeNodes = ['broker', 'controller', 'fault'];
@@ -22,7 +22,7 @@ export function refusedIdsHint(
   const hasSeveralIds = list.filter(isNodeId).length > 1 || (argv.includes('--all') && acceptedIds.length > 0);
   if (!hasSeveralIds || !groupsThatChangeNodes.includes(group)) return undefined;
   // In a drill, the ids would show which nodes have a fault.
-  if (acceptedIds.length === 0 || currentActivity().recordsMoves) return ['nothing was done for any of the ids'];
+  if (acceptedIds.length === 0 || !mayShow('causes')) return ['nothing was done for any of the ids'];
   const unusedIds = new Set(acceptedIds);
   const words = argv
     .filter((word) => !list.includes(word) || unusedIds.delete(Number(word)))

@@ -2,6 +2,7 @@ import type { Phrase } from '../../../../base/text/phrase';
 import type { ClusterNode } from '../../../../sim/model/cluster';
 import { pathExists } from '../../../../storage/store/clusterFile';
 import { currentActivity } from '../../activity/current';
+import { mayShow } from '../../activity/mayShow';
 import type { CliContext } from '../context';
 
 export const hasCluster = ({ path }: CliContext): boolean => pathExists(path);
@@ -13,7 +14,6 @@ export function whereClusterIs(context: CliContext): Phrase {
 
 /** The nodes that a hint may name. Empty if the learner must find out about them. */
 export function nodesForHint(context: CliContext): readonly ClusterNode[] {
-  const { closedViews, hidesCauses } = currentActivity();
-  if (closedViews || hidesCauses || !hasCluster(context)) return [];
+  if (!mayShow('causes') || !hasCluster(context)) return [];
   return context.withCluster(context.path, ({ view }) => view.nodes());
 }

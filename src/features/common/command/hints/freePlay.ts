@@ -1,7 +1,7 @@
 import { currentCommand } from '../../../../host/process/commandState';
 import type { Streams } from '../../../../host/terminal/streams';
 import { isReplayed } from '../../../../storage/sessions/openSessions';
-import { currentActivity } from '../../activity/current';
+import { mayShow } from '../../activity/mayShow';
 import { showsHints } from './hint';
 
 /** The page's story sets this variable for its commands, because it tells their effects itself. */
@@ -10,8 +10,7 @@ export const inStoryVariable = 'KAFKA_LAB_IN_STORY';
 /** Whether the user works on their own cluster. In a lesson, a report would give away an answer or a hidden cause. */
 export function isFreePlay(streams: Streams): boolean {
   if (streams.hidesHints || isReplayed() || currentCommand().environment[inStoryVariable]) return false;
-  const activity = currentActivity();
-  return activity.clusterId === undefined && !activity.hidesCauses && !activity.assessment?.();
+  return mayShow('report');
 }
 
 /** 'always' or 'never', unless the user has mistyped it. Empty leaves the decision to the terminal. */

@@ -4,7 +4,7 @@ import type { Partition } from '../../../../sim/model/cluster';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isReplayed, openSessions } from '../../../../storage/sessions/openSessions';
 import { pathExists } from '../../../../storage/store/clusterFile';
-import { currentActivity } from '../../activity/current';
+import { mayShow } from '../../activity/mayShow';
 import { placeOf, totalOf } from '../cluster/lossCounts';
 import { partitionAtRisk } from '../cluster/lossRisk';
 import { allowsQuickTrial } from '../cluster/trialLimit';
@@ -76,7 +76,7 @@ function lossWarning(lost: ReadonlyMap<string, number>, command?: Phrase): Phras
 function doubtOfUser(context: CliContext, texts: readonly Phrase[]): Doubt | undefined {
   if (!showsHints(context.streams) || isReplayed() || !offeredChange(texts)) return undefined;
   try {
-    if (currentActivity().closedViews || !pathExists(context.path)) return undefined;
+    if (!mayShow('causes') || !pathExists(context.path)) return undefined;
     return doubtAbout((openSessions().at(-1) ?? context.open()).view, context.path, texts);
   } catch (error) {
     return ignoreFailedSearch(error);

@@ -40,7 +40,7 @@ export interface Move {
 export type MoveKind = 'free' | 'look' | 'run' | 'wait' | 'request' | 'closed';
 
 /** The open commands of kafka-lab. Everything else is closed, also a command that is added later. */
-const openCommands: ReadonlyMap<string, MoveKind> = new Map([
+export const openCommands: ReadonlyMap<string, MoveKind> = new Map([
   ...withKind('free', 'drill', 'exam', 'shell', 'env', 'completion', 'complete'),
   ...withKind('free', 'learn', 'share', 'open'),
   ...withKind('look', 'log', 'metrics', 'clock show', 'broker list', 'broker config'),

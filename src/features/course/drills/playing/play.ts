@@ -112,7 +112,12 @@ export class Play {
   ): Promise<number> {
     const { folder, environment: inherited, ownsProcess } = currentCommand();
     const environment = { ...inherited, KAFKA_LAB_HOME: this.folder, KAFKA_LAB_FROM: from };
-    const state: CommandState = { ...innerCommandState({ folder, environment, ownsProcess }), readFile, timeLimit };
+    const state: CommandState = {
+      ...innerCommandState({ folder, environment, ownsProcess }),
+      readFile,
+      timeLimit,
+      isMoveOfDrill: true,
+    };
     shareHeldFile(state);
     return runWithState(state, () =>
       this.host.runAsProgram(name, argv, { ...streams, replacedSentences: sentencesInDrill }),
