@@ -108,6 +108,20 @@ test('two tabs write in turns, with every mix of open connections and checkpoint
   ]);
 });
 
+test('an idle connection sees a merged change, also if another connection has rebuilt the index first', async () => {
+  const [first, second] = await tabsWithDatabase();
+  const [idle, busy] = [first.open(), first.open()];
+  const seenBy = (db: typeof idle) => [db.prepare(count).pluck().get(), db.pragma('data_version', { simple: true })];
+  let [, version] = seenBy(idle);
+  for (const rows of [1, 2, 3]) {
+    second.open().exec('INSERT INTO t VALUES (1)').close();
+    first.load(second.save());
+    expect(seenBy(busy)[0]).toBe(rows);
+    expect(seenBy(idle)).toEqual([rows, expect.toSatisfy((now) => now !== version)]);
+    [, version] = seenBy(idle);
+  }
+});
+
 test('a connection fails after another tab has replaced its file, and leaves the new file alone', async () => {
   const [first, second] = await tabsWithDatabase();
   const old = first.open().exec('INSERT INTO t VALUES (1)');

@@ -14,6 +14,10 @@ const sectorBytes = 4096;
 const maxPathBytes = 4096;
 /** The two copies of the header in the index of a write-ahead log. */
 const indexHeaderBytes = 96;
+/** The places of 32-bit words in one copy of that header (https://sqlite.org/walformat.html). */
+const headerWords = { padding: 1, checksum: 10, length: 12 } as const;
+/** SQLite holds this lock while it builds the index again. */
+const recoverySlot = 1 << 2;
 const unixEpochInJulianMs = 210_866_760_000_000;
 const { OK, BUSY } = resultCodes;
 
@@ -46,6 +50,7 @@ export class MemoryVfs {
   private readonly handles = new Map<Pointer, Handle>();
   private readonly sharedFiles = new Map<FileEntry, SharedFile>();
   private readonly methods: Pointer;
+  private recoveryCount = 0;
 
   /** Registers itself as the default. */
   constructor(
@@ -62,7 +67,8 @@ export class MemoryVfs {
 
   /**
    * Call this after a database or its write-ahead log got new content from outside. SQLite then finds an invalid index,
-   * and builds it again as after a crash. That also empties the caches of the connections, and changes data_version.
+   * and builds it again as after a crash. With `numberRecovery`, that also empties the caches of all connections, and
+   * changes their data_version.
    */
   noteOutsideChange(database: FileEntry): void {
     const shared = this.sharedFiles.get(database);
@@ -77,6 +83,22 @@ export class MemoryVfs {
     const shared = this.sharedFiles.get(database);
     if (shared) shared.isSuperseded = true;
     this.noteOutsideChange(database);
+  }
+
+  /**
+   * A connection keeps its cache while the index has the header that it saw last. But a rebuilt index of an empty log
+   * always has the same header, whatever another tab has merged into the database. So each one gets a new number.
+   */
+  private numberRecovery({ indexRegions: [firstRegion] }: SharedFile): void {
+    const words = new Uint32Array(this.sqlite.bytes.buffer, firstRegion!, 2 * headerWords.length);
+    words[headerWords.padding] = ++this.recoveryCount;
+    let [first, second] = [0, 0];
+    for (let at = 0; at < headerWords.checksum; at += 2) {
+      first = (first + words[at]! + second) >>> 0;
+      second = (second + words[at + 1]! + first) >>> 0;
+    }
+    words.set([first, second], headerWords.checksum);
+    words.copyWithin(headerWords.length, 0, headerWords.length);
   }
 
   /** The structure sqlite3_vfs. */
@@ -169,9 +191,12 @@ export class MemoryVfs {
       (pointer: Pointer, region: number, length: number, mayAdd: number, result: Pointer) =>
         this.mapIndex(at(pointer), region, mayAdd ? length : 0, result),
     );
-    const xShmLock = callback('iiii', (pointer: Pointer, first: number, count: number, flags: number) =>
-      lockIndex(at(pointer), ((1 << count) - 1) << first, flags),
-    );
+    const xShmLock = callback('iiii', (pointer: Pointer, first: number, count: number, flags: number) => {
+      const slots = ((1 << count) - 1) << first;
+      const endsRecovery = slots & recoverySlot && flags === (slotFlags.unlock | slotFlags.exclusive);
+      if (endsRecovery) this.numberRecovery(at(pointer).shared);
+      return lockIndex(at(pointer), slots, flags);
+    });
     const xShmBarrier: Callback = { parameters: 'i', run: () => undefined, returnsNothing: true };
     const xShmUnmap = callback('ii', (pointer: Pointer) => this.unmapIndex(at(pointer)));
     return sqlite.newStructure([
