@@ -17,7 +17,7 @@ export interface FileFacts {
 
 /** What a system keeps for all its shells, so that their output is the same in each run. */
 export interface RepeatableSystem {
-  /** The generators of `$RANDOM`, `mktemp` and the like, by the seed of the cluster. */
+  /** The generators of `$RANDOM`, `mktemp` and the like, by the seed and the `fileId` of the cluster. */
   readonly generators?: Map<string, Random> | undefined;
   /** By the path without symbolic links. */
   readonly fileFacts?: Map<string, FileFacts>;
@@ -128,6 +128,8 @@ export interface ShellClock {
   readonly path?: string;
   /** The cluster's seed. */
   readonly seed?: string | undefined;
+  /** Differs for each new file of a cluster, so that its random numbers begin again. For a shell that outlives it. */
+  readonly fileId?: number;
   readonly isLive?: boolean;
   /** The shell follows a script clock, so its commands work one at a time. */
   readonly takesTurns?: boolean;

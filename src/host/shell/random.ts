@@ -5,10 +5,12 @@ import type { ShellState } from './shellState';
 /** The generator for one command. It follows the cluster's seed, but takes no number from the cluster's generator. */
 export function randomOf(state: ShellState): Random {
   const { generators, time } = state.system;
-  const seed = generators && time.clock(state).seed;
-  if (!generators || seed === undefined) return unseededRandom;
-  if (!generators.has(seed)) generators.set(seed, splitMix64(BigInt(seed)));
-  return generators.get(seed)!;
+  if (!generators) return unseededRandom;
+  const { seed, fileId = '' } = time.clock(state);
+  if (seed === undefined) return unseededRandom;
+  const key = `${seed} ${fileId}`;
+  if (!generators.has(key)) generators.set(key, splitMix64(BigInt(seed)));
+  return generators.get(key)!;
 }
 
 /** The generator of Java's SplittableRandom. Similar seeds give unrelated numbers. */

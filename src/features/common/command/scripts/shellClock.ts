@@ -24,7 +24,7 @@ export const shellClocks = {
   lab: (output) => clusterClock(output, ['script', 'live']) ?? withoutCluster,
   page: (output) => {
     const clock = clusterClock(output, ['script', 'manual']);
-    return clock && { ...clock, realWaitMs: pageWaitMs };
+    return clock && { ...clock, realWaitMs: pageWaitMs, fileId: fileSystem().status(clock.path!).ino };
   },
   user: (output) => unlessBroken(() => scriptClock(output)),
   // A container has no kafka-lab, so its `sleep` cannot move the clock.
