@@ -7,5 +7,6 @@ import { noteInstallation } from './fingerprint.mjs';
 if (process.env.npm_config_global === 'true' && !existsSync('node_modules/esbuild')) {
   execSync('npm ci --global=false --prefix=. --include=dev --ignore-scripts', { stdio: 'inherit' });
 }
-if (process.env.npm_command !== 'pack') noteInstallation('.');
 await import('../build.mjs');
+// Only a build proves that npm has also installed the development libraries, which NODE_ENV=production leaves out.
+if (process.env.npm_command !== 'pack') noteInstallation('.');
