@@ -59,8 +59,8 @@ function logForeignDir(
   failure: FailedStart & { readonly reason: 'dir-locked' | 'other-owner' },
 ): void {
   if (failure.reason === 'other-owner') {
-    logStartUntilLogLoading(cluster, node);
     const { message, storedId, storedClusterId, clusterId = cluster.view.clusterId } = failure;
+    logStartUntilLogLoading(cluster, node, clusterId);
     const values = { isOtherOwner: true, message, storedId, storedClusterId, clusterId };
     return cluster.write(node, 'exits-without-id', values);
   }
@@ -72,10 +72,10 @@ function logForeignDir(
 }
 
 /** Logs the first part of a start. A KRaft node creates its listeners. Any other broker connects to ZooKeeper. */
-function logStartUntilLogLoading(cluster: LoggedCluster, node: LoggedNode): void {
+function logStartUntilLogLoading(cluster: LoggedCluster, node: LoggedNode, clusterId?: string): void {
   logProcessStart(cluster, node);
   if (node.isKraft) logListeners(cluster, node, 'listener-created');
-  else openSession(cluster, node);
+  else openSession(cluster, node, clusterId);
 }
 
 /** The process shuts down. @param values a field such as `isIdTaken` or `conflict` selects the logged exception */

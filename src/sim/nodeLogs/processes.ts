@@ -54,10 +54,10 @@ export function zooKeeperValues(cluster: LoggedCluster, node: LoggedNode): Value
   };
 }
 
-/** A broker connects to ZooKeeper and gets the next session id. */
-export function openSession(cluster: LoggedCluster, node: LoggedNode): void {
+/** A broker connects to ZooKeeper and gets the next session id. @param clusterId the id that it finds there */
+export function openSession(cluster: LoggedCluster, node: LoggedNode, clusterId = cluster.clusterId): void {
   node.zooKeeperSessionId = `0x${(firstSession + cluster.sessionCount).toString(16)}`;
-  cluster.write(node, 'session-opened', zooKeeperValues(cluster, node));
+  cluster.write(node, 'session-opened', { ...zooKeeperValues(cluster, node), clusterId });
 }
 
 /** ZooKeeper's end closes the brokers' connections. After its restart, they connect with their old sessions. */

@@ -237,3 +237,19 @@ test('broker add says that its broker has exited', async () => {
   await user.ok('kafka-lab init --seed 7 --profile 3.9-zk', 'kafka-lab zookeeper stop');
   expect(await textOf(user, 'kafka-lab broker add')).toContain('broker 4 could not register in time');
 });
+
+test('after ZooKeeper has lost its data, a refused start logs one id for the new cluster', async () => {
+  const user = new User();
+  const lines = [
+    'init --seed 7 --profile 2.8-zk --brokers 1',
+    'broker stop 1',
+    'zookeeper stop',
+    'fault lose-disk zookeeper',
+    'zookeeper start',
+  ];
+  await user.ok(...lines.map((line) => `kafka-lab ${line}`));
+  expect((await user.run('kafka-lab broker start 1')).exitCode).toBe(1);
+  const log = await user.ok('kafka-lab log 1');
+  const [, refusedId] = /The Cluster ID (\S+) doesn't match/.exec(log)!;
+  expect(log.match(/(?<=INFO Cluster ID = )\S+/g)).toEqual([expect.not.stringContaining(refusedId!), refusedId]);
+});
