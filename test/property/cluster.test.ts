@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { clusterViolations, EpochChecker } from '../../src/sim/cluster/invariants';
+import { clusterViolations, HistoryChecker } from '../../src/sim/cluster/invariants';
 import type { ClusterEvent } from '../../src/sim/model/event';
 import { eventGroups, lastEventGroups } from '../../src/storage/store/eventRows';
 import { history } from '../../src/storage/store/history';
@@ -29,7 +29,7 @@ describe('after random changes of a cluster', () => {
             runStep(session, step);
             expect(session.read((view) => [...clusterViolations(view)])).toEqual([]);
           }
-          const checker = new EpochChecker();
+          const checker = new HistoryChecker();
           const violations = session.read((view) => [...history(view)].flatMap(({ record }) => checker.check(record)));
           expect(violations).toEqual([]);
           expect(session.read(tablesThatDifferFromReplay)).toEqual([]);

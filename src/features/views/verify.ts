@@ -3,7 +3,7 @@ import { printEnvelope } from '../../base/text/envelope';
 import type { Sentence } from '../../base/text/korean/sentences';
 import { countPhrase } from '../../base/text/phrase';
 import { damagedFileError } from '../../host/files/fileErrors';
-import { clusterViolations, EpochChecker, invariants, type Violation } from '../../sim/cluster/invariants';
+import { clusterViolations, HistoryChecker, invariants, type Violation } from '../../sim/cluster/invariants';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import { type CliContext, CliRefusal } from '../common/command/context';
 import { type Canvas, terminalCanvas } from '../common/command/printing/canvas';
@@ -22,6 +22,7 @@ const sentencesInJson: Readonly<Partial<Record<Sentence, string>>> = {
   "A replay of the cluster's history gives the current state": 'Replaying all records gives the same state',
   [invariants.isrSubsetOfReplicas]: 'The ISR is a part of the replicas',
   [invariants.isrNotEmpty]: 'Without ELR the ISR is never empty once the partition had a leader',
+  [invariants.leaderAlive]: 'A leader is alive as far as the cluster knows',
   [invariants.elrDisjointFromIsr]: 'The ELR is apart from the ISR',
   [invariants.leaderEpochGrows]: 'Leader epochs never fall, and grow with every new leader',
   [invariants.controllerEpochGrows]: 'Controller epochs never fall, and grow with every new controller',
@@ -87,13 +88,13 @@ function* checkLines(checks: readonly Check[], lostRecords: number, { paint, tra
 
 function verify(view: StoredCluster): Check[] {
   const damage = view.audit.fileProblems();
-  const epochChecker = new EpochChecker();
+  const historyChecker = new HistoryChecker();
   const violations: Violation[] = [...clusterViolations(view)];
   const timeViolations: string[] = [];
   let latestMs = 0;
   // The replay calls this function for each record of the history, so epochs and times are checked in the same pass.
   const differingTables = view.audit.tablesThatDifferFromReplay(({ offset, timeMs, record }) => {
-    for (const violation of epochChecker.check(record)) violations.push(violation);
+    for (const violation of historyChecker.check(record)) violations.push(violation);
     if (!(Number.isInteger(timeMs) && timeMs >= latestMs && timeMs <= view.nowMs))
       timeViolations.push(`record ${offset}: ${timeMs} ms, after ${latestMs} ms and before ${view.nowMs} ms`);
     else latestMs = timeMs;

@@ -1,7 +1,8 @@
-import { noLeader, type Partition } from '../model/cluster';
+import { noLeader, type Partition, type ProcessState } from '../model/cluster';
 import { ignoredAccessRules, ignoredClientWork, ignoredRecords } from '../model/ignoredRecords';
 import { aliveBrokerIds } from '../model/liveness';
 import {
+  type AppendRecord,
   type ClusterRecord,
   type PartitionChangeRecord,
   type PartitionRecord,
@@ -15,7 +16,7 @@ export const invariants = {
   isrSubsetOfReplicas: 'Every broker in the ISR is in the list of replicas',
   isrNotEmpty: 'If ELR is turned off, a partition that has had a leader never has an empty ISR',
   leaderInIsr: 'A leader is in the ISR',
-  leaderAlive: 'A leader is alive as far as the cluster knows',
+  leaderAlive: 'A leader is alive as far as the cluster knows, and writes only while it runs',
   elrDisjointFromIsr: 'No replica is in both the ELR and the ISR',
   replicasDiffer: 'Replicas of a partition are on different brokers',
   leaderEpochGrows: 'A leader epoch never decreases. It increases with every new leader',
@@ -115,9 +116,10 @@ interface TrackedTopic {
   readonly partitions: Epochs[];
 }
 
-/** Checks that epochs grow as they must. Pass it all records of a cluster, in order. */
-export class EpochChecker {
+/** Checks that epochs grow as they must, and that only a running broker writes. Pass it all records, in order. */
+export class HistoryChecker {
   private readonly topics = new Map<string, TrackedTopic>();
+  private readonly processes = new Map<number, ProcessState>();
   private controllerEpoch = 0;
   private controllerId = noLeader;
 
@@ -154,14 +156,27 @@ export class EpochChecker {
     },
     PartitionChangeRecord: (record) => this.checkChange(record),
     ...ignoredClientWork,
+    AppendRecord: (record) => this.checkAppend(record),
+    NodeProcessRecord: ({ id, process }) => {
+      this.processes.set(id, process);
+      return noViolations;
+    },
     ...ignoredAccessRules,
-    ...ignoredRecords('RegisterNodeRecord', 'UnregisterNodeRecord', 'NodeProcessRecord', 'RegisterBrokerRecord'),
+    ...ignoredRecords('RegisterNodeRecord', 'UnregisterNodeRecord', 'RegisterBrokerRecord'),
     ...ignoredRecords('UnregisterBrokerRecord', 'BrokerRegistrationChangeRecord', 'BrokerCatchUpRecord'),
     ...ignoredRecords('ThrottledFetchRecord', 'ConfigRecord', 'ReplicaLogsRecord', 'AssignReplicasToDirsRecord'),
     ...ignoredRecords('FormatDirectoryRecord', 'VotersRecord', 'LogDirsLostRecord', 'FaultRecord', 'ProducerIdsRecord'),
     ...ignoredRecords('ForwardedRequestRecord', 'ScheduledActionRecord', 'ProducerIdRecord', 'ZnodeRecord'),
     ...ignoredRecords('NodeConfigRecord', 'MigrationRecord', 'ControllerFencedRecord'),
   };
+
+  private checkAppend(record: AppendRecord): readonly Violation[] {
+    const { leader, baseOffset, partitionId } = record;
+    const process = this.processes.get(leader) ?? 'running';
+    if (process === 'running') return noViolations;
+    const where = `${this.topicOf(record).name}-${partitionId}`;
+    return [{ invariant: 'leaderAlive', where, found: `broker ${leader} wrote offset ${baseOffset} while ${process}` }];
+  }
 
   private checkController(id: number, epoch: number): readonly Violation[] {
     const isNew = id !== noLeader && id !== this.controllerId;
@@ -195,7 +210,7 @@ export class EpochChecker {
     return epochViolations(before, after, `${name}-${record.partitionId}`);
   }
 
-  private topicOf({ topicId }: PartitionRecord | PartitionChangeRecord): TrackedTopic {
+  private topicOf({ topicId }: PartitionRecord | PartitionChangeRecord | AppendRecord): TrackedTopic {
     let topic = this.topics.get(topicId);
     if (!topic) {
       topic = { name: topicId, partitions: [] };

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { EpochChecker, type InvariantFacts, partitionViolations } from '../../../src/sim/cluster/invariants';
+import { HistoryChecker, type InvariantFacts, partitionViolations } from '../../../src/sim/cluster/invariants';
 import type { Partition } from '../../../src/sim/model/cluster';
 import type { ClusterRecord } from '../../../src/sim/model/records';
 
@@ -109,6 +109,25 @@ describe('verify finds a wrong epoch', () => {
       [created, { ...change, isr: [1], leaderEpoch: 0, partitionEpoch: 2 }],
       ['partitionEpochGrows'],
     ],
+    ...(['running', 'stopped', 'killed', 'paused'] as const).map((process): [string, ClusterRecord[], string[]] => [
+      `only a running broker writes: ${process}`,
+      [
+        created,
+        { type: 'NodeProcessRecord', id: 1, process, sinceMs: 0 },
+        {
+          type: 'AppendRecord',
+          topicId: 'id',
+          partitionId: 0,
+          leader: 1,
+          leaderEpoch: 0,
+          baseOffset: 0,
+          lastOffset: 0,
+          acks: 1,
+          acknowledged: true,
+        },
+      ],
+      process === 'running' ? [] : ['leaderAlive'],
+    ]),
     [
       'the epoch may stay when there is no controller (-1)',
       [controller(1, 1), controller(-1, 1), controller(2, 2)],
@@ -116,7 +135,7 @@ describe('verify finds a wrong epoch', () => {
     ],
     ['a new controller with the old epoch is invalid', [controller(1, 3), controller(2, 3)], ['controllerEpochGrows']],
   ])('%s', (_name, records, broken) => {
-    const checker = new EpochChecker();
+    const checker = new HistoryChecker();
     expect(records.flatMap((record) => checker.check(record)).map(({ invariant }) => invariant)).toEqual(broken);
   });
 });

@@ -175,7 +175,8 @@ export const fileSentences = {
   'If ELR is turned off, a partition that has had a leader never has an empty ISR':
     'ELR을 쓰지 않으면, 리더가 있었던 파티션의 ISR은 비지 않습니다',
   'A leader is in the ISR': '리더는 ISR에 있습니다',
-  'A leader is alive as far as the cluster knows': '리더는 클러스터가 살아 있다고 보는 브로커입니다',
+  'A leader is alive as far as the cluster knows, and writes only while it runs':
+    '리더는 클러스터가 살아 있다고 보는 브로커이고, 실행 중일 때만 기록합니다',
   'No replica is in both the ELR and the ISR': 'ELR과 ISR은 겹치지 않습니다',
   'Replicas of a partition are on different brokers': '한 파티션의 레플리카는 서로 다른 브로커에 있습니다',
   'A leader epoch never decreases. It increases with every new leader':
@@ -183,4 +184,14 @@ export const fileSentences = {
   'Partition epochs grow by one with every change': '파티션 에포크는 변경될 때마다 1씩 커집니다',
   'The controller epoch never decreases. It increases with every new controller':
     '컨트롤러 에포크는 줄지 않고, 컨트롤러가 바뀔 때마다 커집니다',
+  'The cluster is gone: {0} was deleted or replaced while this command ran':
+    '클러스터가 사라졌습니다. 이 명령이 실행되는 동안 {0} 파일이 삭제되거나 교체되었습니다',
+  '{0} begins with a byte order mark, so Kafka ignores its first line. Save it as UTF-8 without a BOM':
+    '{0} 파일이 BOM으로 시작하므로 Kafka는 첫 줄을 무시합니다. BOM 없는 UTF-8로 저장하세요',
+  '{0} brings the files to more than {1} lines. Leave out each file that does not describe the cluster':
+    '{0} 파일까지 합치면 {1}줄이 넘습니다. 클러스터를 설명하지 않는 파일은 빼세요',
+  "ZooKeeper's port {0} stays closed, because only Kafka's nodes are served. A script must not wait for it":
+    'Kafka 노드의 포트만 열기 때문에 ZooKeeper 포트 {0}은(는) 열리지 않습니다. 스크립트에서 이 포트를 기다리는 부분을 지우세요',
+  'The cluster is gone: it was deleted, replaced or taken back while this server ran':
+    '클러스터가 사라졌습니다. 이 서버가 실행되는 동안 삭제, 교체되거나 이전 상태로 되돌려졌습니다',
 } as const;
