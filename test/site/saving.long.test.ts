@@ -68,7 +68,7 @@ describe.skipIf(!browserPath)('saving in Chromium', () => {
     await terminal.enter(`kafka-console-consumer ${server} --topic news --from-beginning --property print.offset=true`);
     await terminal.waitForText(/Offset:2/);
     await run(second, 'kafka-lab init --force --seed 2');
-    await terminal.waitForText('was replaced by another kafka-lab command just now');
+    await terminal.waitForText('The cluster is gone');
     expect(await topicsIn(first)).toEqual(['']);
     await run(first, 'kafka-lab verify');
   });

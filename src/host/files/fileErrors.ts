@@ -24,6 +24,13 @@ export class NoClusterError extends ClusterFileError {
 /** The file is in use, or another process has just replaced it. A later attempt may work. */
 export class TransientFileError extends ClusterFileError {}
 
+/** The file that a running command has open is no longer at its path. */
+export class ClusterGoneError extends TransientFileError {
+  constructor(path: string) {
+    super(['The cluster is gone: {0} was deleted or replaced while this command ran', path]);
+  }
+}
+
 /** The disk is full, or it reported an I/O error. The current change was rolled back. */
 export class DiskFullError extends ClusterFileError {}
 

@@ -18,6 +18,10 @@ export interface ClusterStore {
   withReadableErrors<T>(action: () => T): T;
   /** The error that tells the user that the stored data is invalid. */
   damagedError(): Error;
+  /** The error that tells the user that the file was deleted or replaced. Undefined while it is in its place. */
+  goneError(): Error | undefined;
+  /** Lets the store go on after its file was deleted. For a temporary copy, which no other command uses. */
+  allowRemoval(): void;
   /** Begins a transaction. Returns whether another process has committed since the last one began. */
   begin(access: 'read' | 'write'): boolean;
   commit(): void;

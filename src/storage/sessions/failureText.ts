@@ -1,5 +1,6 @@
 import { LimitReached } from '../../base/jvm/limit';
 import { type Message, type Phrase, phraseOf } from '../../base/text/phrase';
+import { unlessFailed } from '../../base/unlessFailed';
 import {
   ClusterFileError,
   DiskFullError,
@@ -22,6 +23,9 @@ export function failureText(
   isDebugging: boolean,
   phraseOfFileError: (error: Error) => Phrase = phraseOf,
 ): readonly Phrase[] {
+  // A deleted cluster explains any error, and none of the command's changes is kept.
+  const gone = sessions.map(({ store }) => unlessFailed(() => store.goneError())).find(Boolean);
+  if (gone) return [phraseOf(gone)];
   const keptChanges = committedText(sessions.map(({ committed }) => committed));
   const reason = reasonOf(error, sessions, phraseOfFileError);
   // If nothing was committed, the message says so only for a full disk and for a bug.

@@ -313,6 +313,17 @@ export function closeConnection(db: Connection): void {
   unlessFailed(() => db.close());
 }
 
+/** Returns a function that tells whether the open file at this path was deleted or replaced since this call. */
+export function watchForRemoval(path: string): () => boolean {
+  const files = fileSystem();
+  if (!files.canRemoveOpenFiles) return () => false;
+  const opened = withFileErrors(path, 'read', () => files.status(path));
+  return () => {
+    const present = withFileErrors(path, 'read', () => files.statusIfExists(path));
+    return present?.ino !== opened.ino || present.dev !== opened.dev;
+  };
+}
+
 /** Identifies the file at a path, so that a replacement is noticed. */
 function fileIdAt(path: string): string {
   const { dev, ino } = withFileErrors(path, 'read', () => fileSystem().status(path));

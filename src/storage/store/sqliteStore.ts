@@ -1,7 +1,7 @@
 import { releaseOf } from '../../base/oldEffects';
 import type { Profile, ProfileId } from '../../base/profiles/profile';
 import { profiles } from '../../base/profiles/profiles';
-import { damagedFileError, withSqliteErrors } from '../../host/files/fileErrors';
+import { ClusterGoneError, damagedFileError, withSqliteErrors } from '../../host/files/fileErrors';
 import { fileSystem } from '../../host/host';
 import type { Connection } from '../../host/interfaces/databases';
 import { controllerOf } from '../../sim/cluster/controllers';
@@ -9,7 +9,7 @@ import type { MigrationPhase } from '../../sim/model/records';
 import type { Appender, ClusterStore, UndoRedoResult } from '../../sim/model/store';
 import { journalMode } from './clusterFile';
 import { connectionKeepers, type LentConnection, realNameOf, Statements } from './connection';
-import { closeConnection, memoryDatabase, mergeJournal, openDatabase } from './database';
+import { closeConnection, memoryDatabase, mergeJournal, openDatabase, watchForRemoval } from './database';
 import { LatestCommands } from './latestCommands';
 import { Replay } from './replay';
 import { schema } from './schema';
@@ -22,7 +22,7 @@ import { redoCommands, undoCommands } from './undoRedo';
 export function openStore(path: string): SqliteStore {
   const { db, giveBack } = connect(path);
   try {
-    return new SqliteStore(db, path, { giveBack });
+    return new SqliteStore(db, path, { giveBack, isGone: watchForRemoval(path) });
   } catch (error) {
     giveBack();
     throw error;
@@ -61,6 +61,8 @@ export function newStoreBytes(
 interface StoreOptions {
   /** `close` calls it. Default: it closes the connection. */
   readonly giveBack?: () => void;
+  /** Whether the file has left its path. Default: it never does. */
+  readonly isGone?: () => boolean;
   /** Those of a HeldFile, which also closes the connection. Default: each one is a transaction of SQLite. */
   readonly transactions?: Transactions;
 }
@@ -72,6 +74,7 @@ export class SqliteStore implements ClusterStore {
   /** The data with which `undo` takes back the latest commands. */
   private readonly commands: LatestCommands;
   private readonly transactions: Transactions;
+  private mayBeGone = false;
 
   /** @param path the file's name in error messages */
   constructor(
@@ -108,6 +111,7 @@ export class SqliteStore implements ClusterStore {
   }
 
   get dataVersion(): number {
+    this.requireFile();
     return this.transactions.version;
   }
 
@@ -119,8 +123,17 @@ export class SqliteStore implements ClusterStore {
     return damagedFileError(this.path);
   }
 
+  goneError(): ClusterGoneError | undefined {
+    return !this.mayBeGone && this.options.isGone?.() ? new ClusterGoneError(this.path) : undefined;
+  }
+
+  allowRemoval(): void {
+    this.mayBeGone = true;
+  }
+
   /** Begins a transaction. Returns true for the first one, and if another process has committed since the last one. */
   begin(access: 'read' | 'write'): boolean {
+    this.requireFile();
     const isOutdated = this.transactions.begin(access);
     if (isOutdated) this.dropCaches();
     return isOutdated;
@@ -198,6 +211,12 @@ export class SqliteStore implements ClusterStore {
     if (this.isHeld) return;
     if (this.options.giveBack) this.options.giveBack();
     else closeConnection(this.db);
+  }
+
+  /** SQLite would go on with a deleted file, which no other command can see. */
+  private requireFile(): void {
+    const error = this.goneError();
+    if (error) throw error;
   }
 
   private dropCaches(): void {

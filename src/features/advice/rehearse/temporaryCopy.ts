@@ -36,6 +36,7 @@ export function withTemporaryCopy<T>(context: CliContext, action: (copy: Tempora
       async useLastTime(inspect) {
         await releaseSignals();
         return context.withCluster(path, (session) => {
+          session.store.allowRemoval();
           removeWhileOpen(folder);
           session.setClockMode('manual');
           return inspect(session);

@@ -206,11 +206,12 @@ class ConsoleLog {
 
   /** @param offset the last record before the process started; undefined if it exited during its start */
   constructor(
-    { cli }: ScriptContext,
+    private readonly script: ScriptContext,
     view: StoredCluster,
     private readonly id: number,
     private offset: number | undefined,
   ) {
+    const { cli } = script;
     const reader = readerOf([{ id }], ['server.log'], {}, (_line, text) => void (this.isPrinting && cli.print(text)));
     this.logs = new NodeLogs(view, readLogTexts(cli.packageFolder), {
       ...reader,
@@ -223,6 +224,8 @@ class ConsoleLog {
   printNewLines(view: StoredCluster): void {
     // After `kafka-lab undo` or `reset`, this process is no longer part of the cluster's history.
     if (!this.logs.canContinueWith(view)) {
+      const { cli } = this.script;
+      cli.err(localized(cli, ['The cluster is gone: it was deleted, replaced or taken back while this server ran']));
       this.exitCode = killedExitCode;
       return;
     }
