@@ -2,6 +2,7 @@ import { type Message, type Phrase, phraseOf } from '../../../base/text/phrase';
 import { Addresses } from '../../../sim/model/addresses';
 import { endpointText, hostKind } from '../../../sim/model/listeners';
 import { isBroker } from '../../../sim/model/liveness';
+import { zooKeeperPort } from '../../../sim/model/ports';
 import type { ClusterView } from '../../../sim/model/turn';
 import type { ClockMode } from '../../../storage/sessions/clock';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
@@ -52,6 +53,13 @@ export async function serveCluster(context: CliContext, options: ServeOptions): 
   const metrics = options.metrics === undefined ? undefined : new MetricsServer({ read: readCluster });
   if (metrics)
     context.out(translate(['Metrics for Prometheus: {0}', await metrics.start(options.metrics!, options.listen)]));
+  if ('zookeeper.connect' in session.view.profile.serverProperties)
+    context.err(
+      translate([
+        "ZooKeeper's port {0} stays closed, because only Kafka's nodes are served. A script must not wait for it",
+        zooKeeperPort,
+      ]),
+    );
   printNoticeForClients(context);
   const warned = new Set<string>();
   const served = new ServedPorts(context.path);

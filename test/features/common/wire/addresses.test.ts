@@ -28,6 +28,7 @@ test.skipIf(whyNoNamespace())("serve returns each listener's addresses, and warn
     expect(served.server.lines.flatMap((line) => /advertises (\S+)\./.exec(line)?.[1] ?? [])).toEqual(
       [1, 2, 3].map((id) => `INTERNAL://kafka-${id}:2909${id}`),
     );
+    expect(served.server.lines.join('\n')).toContain("ZooKeeper's port 2181 stays closed");
   } finally {
     await served.close();
   }
