@@ -25,19 +25,38 @@ const maxExcerptLength = 80;
 const minWrappedLength = 60;
 /** Up to this number of lines, every possible end of an entry is tried. The limit keeps reading linear. */
 const maxTriedLines = 8;
+/** Each line needs memory, however short it is. 100,000 partitions with their offsets and groups need half as many. */
+const maxLines = 1_000_000;
 
 /**
  * Reads saved output of Kafka's tools, such as `kafka-topics --describe`. Every line is used, recognized as harmless,
  * or listed in `unreadLines`.
- * @throws CliRefusal if a line begins like the line of a tool but is invalid
+ * @throws CliRefusal if a line begins like the line of a tool but is invalid, or if there are too many lines
  */
 export function parseSavedOutput(texts: readonly SavedText[]): SavedCluster {
+  requireFewLines(texts);
   const cluster = emptySavedCluster();
   const afterAllTexts: (() => void)[] = [];
   for (const text of texts) new TextReader(text, cluster, afterAllTexts).readAll();
   for (const action of afterAllTexts) action();
   if (cluster.completeLists.has('topics')) cluster.topicFilters.clear();
   return cluster;
+}
+
+function requireFewLines(texts: readonly SavedText[]): void {
+  const counts = texts.map(({ text }) => lineCountOf(text));
+  if (counts.reduce((sum, count) => sum + count, 0) <= maxLines) return;
+  throw new CliRefusal([
+    '{0} brings the files to more than {1} lines. Leave out each file that does not describe the cluster',
+    texts[counts.indexOf(Math.max(...counts))]!.name,
+    maxLines,
+  ]);
+}
+
+function lineCountOf(text: string): number {
+  let count = 0;
+  for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) count++;
+  return count;
 }
 
 /** Reads one file. Each `read` method gets the index of a line, and returns the number of lines that it has read. */

@@ -230,3 +230,11 @@ test.each([
     unreadLines: [],
   });
 });
+
+test('a stray dump is refused by its name, before its lines take memory', () => {
+  const texts = [
+    { name: 'records.txt', text: '1\n'.repeat(3_000_000) },
+    { name: 'topics.txt', text: 'Topic: t Partition: 0 Leader: 1 Replicas: 1 Isr: 1\n' },
+  ];
+  expect(() => parseSavedOutput(texts)).toThrow(/^records\.txt brings the files to more than 1000000 lines/);
+});
