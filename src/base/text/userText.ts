@@ -27,8 +27,6 @@ export function lenientText(bytes: Uint8Array): string {
   return withPlainLines(legacyHookDecode(bytes));
 }
 
-export const hasByteOrderMark = (bytes: Uint8Array): boolean => getBOMEncoding(bytes) !== null;
-
 /** A lone CR ends a line only in a text without LF. In any other text it is data, as in a script's `tr -d`. */
 export const lineSeparatorOf = (text: string): string => (text.includes('\n') || !text.includes('\r') ? '\n' : '\r');
 

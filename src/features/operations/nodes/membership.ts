@@ -1,6 +1,4 @@
 import { toBytes } from '../../../base/bytes';
-import { parseProperties } from '../../../base/jvm/properties';
-import { userText } from '../../../base/text/userText';
 import { runWaiting } from '../../../base/waiting';
 import { readTextIfReadable } from '../../../host/files/wholeText';
 import { removeBroker } from '../../../sim/cluster/membership';
@@ -10,6 +8,7 @@ import { isBroker, isController } from '../../../sim/model/liveness';
 import { changeNodes, waitForJoin } from '../../../sim/operations/nodes';
 import type { Role } from '../../../sim/operations/operation';
 import { zooKeeperNotes } from '../../../sim/story/zooKeeperFailure';
+import { propertiesIn } from '../../common/command/arguments/propertiesFile';
 import { type CliContext, CliRefusal, causeOf } from '../../common/command/context';
 import { needsShellNote, usesWindowsShell } from '../../common/command/hints/shownCommands';
 import { suggested } from '../../common/command/hints/suggestedCommand';
@@ -92,7 +91,5 @@ export function printNodeConfig(context: CliContext, role: Role, id: number): vo
 function readProperties(path: string): ReadonlyMap<string, string> {
   const text = readTextIfReadable(path, 'latin1');
   if (text === undefined) throw new CliRefusal(["{0} can't be read", path]);
-  const parsed = parseProperties(userText(toBytes(text, 'latin1'), path));
-  if (!parsed.ok) throw new CliRefusal(['{0}: {1}', path, parsed.error.message]);
-  return parsed.value;
+  return propertiesIn(toBytes(text, 'latin1'), path);
 }

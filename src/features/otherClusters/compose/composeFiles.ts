@@ -44,8 +44,8 @@ export interface ComposeFiles {
   /** The services that need --profile. */
   readonly optional: readonly Service[];
   readonly findings: readonly Finding[];
-  /** The text of a file beside the first compose file. Undefined if there is none. */
-  readonly readFile: (path: string) => string | undefined;
+  /** A file beside the first compose file. Undefined if there is none. */
+  readonly readFile: (path: string) => Uint8Array | undefined;
 }
 
 /** The override file that Docker Compose adds to a file with a default name, if there is one. */
@@ -62,14 +62,18 @@ export function defaultOverrides(path: string): readonly string[] {
 export function readComposeFiles(path: string, text: string, further: ComposeChoices): ComposeFiles {
   const besideFile = (name: string) => pathBeside(path, name);
   // Reading a device or a pipe might never end.
-  const readFile = (name: string) => (isFile(besideFile(name)) ? textOfFile(besideFile(name)) : undefined);
+  const readFile = (name: string) => (isFile(besideFile(name)) ? bytesOfFile(besideFile(name)) : undefined);
+  const readText = (name: string) => {
+    const bytes = readFile(name);
+    return bytes && userText(bytes, besideFile(name));
+  };
   const { environment } = currentCommand();
   const shell = new Variables((name) => (Object.hasOwn(environment, name) ? environment[name] : undefined));
   const variablesIn = (file: string, content = '', outer = shell) =>
     inFile({ file }, () => parseEnvFile(content, outer));
   const dotEnv = further.envFiles?.length
     ? new Map(further.envFiles.flatMap((file) => [...variablesIn(file, textOfFile(file))]))
-    : variablesIn(besideFile('.env'), readFile('.env'));
+    : variablesIn(besideFile('.env'), readText('.env'));
   const given = new Variables((name) => shell.get(name) ?? dotEnv.get(name));
   const nameOf = (parsed: YamlValue | undefined) =>
     projectName(
@@ -103,12 +107,12 @@ export function readComposeFiles(path: string, text: string, further: ComposeCho
     const services = servicesOf(root, {
       otherFile: (name) => {
         if (++otherFiles > composeLimits.services) throw new LineProblem(1, ['{0} is not valid', 'extends']);
-        const other = readFile(name);
+        const other = readText(name);
         return other === undefined ? undefined : parse(besideFile(name), other);
       },
       variable: (name) => variables.get(name),
       envFile: (file, earlier) => {
-        if (!envTexts.has(file)) envTexts.set(file, readFile(file) ?? '');
+        if (!envTexts.has(file)) envTexts.set(file, readText(file) ?? '');
         envSize += envTexts.get(file)!.length;
         if (envSize > composeLimits.bytes) throw tooLong(1);
         const outer = new Variables((each) => variables.get(each) ?? earlier.get(each)?.value);
@@ -159,11 +163,15 @@ export function withDependencies(
 
 /** The text of a file that a link does not get. @throws CliRefusal */
 export function textOfFile(path: string): string {
+  return userText(bytesOfFile(path), path);
+}
+
+function bytesOfFile(path: string): Uint8Array {
   try {
     const bytes = readUnreportedBytes(path);
     if (bytes.length > composeLimits.bytes)
       throw new CliRefusal(['{0} has more than {1} bytes', path, composeLimits.bytes]);
-    return userText(bytes, path);
+    return bytes;
   } catch (error) {
     const { code } = error as SystemError;
     if (code === 'ENOENT') throw new CliRefusal(['There is no file {0}', path]);

@@ -1,7 +1,8 @@
-import { parseProperties } from '../../../base/jvm/properties';
 import { storedSetting } from '../../../base/secrets/storedSettings';
 import type { Message } from '../../../base/text/phrase';
+import { lenientText } from '../../../base/text/userText';
 import { generatedHostName, type KafkaProgram, type PublishedPort } from '../../../sim/model/containers';
+import { propertiesIn } from '../../common/command/arguments/propertiesFile';
 import { dockerHost, imageScripts, type ScriptResult, type Settings } from './imageScripts';
 import { type KafkaImage, kafkaImageOf, type Release, zooKeeperImageOf } from './images';
 import type { PlannedContainer } from './plannedProject';
@@ -16,8 +17,8 @@ export interface ProjectFacts {
   readonly services: readonly Service[];
   /** The release that an image without a numbered tag has. Undefined for the newest one. */
   readonly latestRelease: Release | undefined;
-  /** The text of a file on the user's computer. Undefined if there is none. */
-  readonly readFile: (path: string) => string | undefined;
+  /** A file on the user's computer. Undefined if there is none. */
+  readonly readFile: (path: string) => Uint8Array | undefined;
   /** Chooses a port for an entry of `ports` that names none. */
   readonly nextFreePort: () => number;
   /** Receives what the user should know about a line. */
@@ -122,7 +123,8 @@ function kafkaImageProgram(service: Service, image: KafkaImage, place: Place, pr
   const scripts = [...new Set(command.match(/[\w./-]+\.sh\b/g))].slice(0, 10).flatMap((path) => {
     const name = path.replace(/^\.?\//, '');
     const mount = service.mounts.find(({ target }) => target.endsWith(`/${name}`));
-    return mountedFile(service, mount?.target ?? path, project)?.text ?? [];
+    const file = mountedFile(service, mount?.target ?? path, project);
+    return file ? lenientText(file.bytes) : [];
   });
   const script = [command, ...scripts].join('\n');
   const listed = image.family === 'wurstmeister' ? variable('KAFKA_CREATE_TOPICS') : undefined;
@@ -220,10 +222,12 @@ function mountedFile(
   { mounts }: Service,
   path: string,
   { readFile }: ProjectFacts,
-): { readonly text: string; readonly line: number } | undefined {
+): { readonly path: string; readonly bytes: Uint8Array; readonly line: number } | undefined {
   const mount = mounts.findLast(({ isPath, target }) => isPath && `${path}/`.startsWith(`${target}/`));
-  const text = mount && readFile(mount.source + path.slice(mount.target.length));
-  return text === undefined ? undefined : { text, line: mount!.line };
+  if (!mount) return undefined;
+  const source = mount.source + path.slice(mount.target.length);
+  const bytes = readFile(source);
+  return bytes && { path: source, bytes, line: mount.line };
 }
 
 /** Each setting gets the line of the mount. */
@@ -234,7 +238,6 @@ function settingsInFile(service: Service, path: string, project: ProjectFacts): 
     if (mount) throw new LineProblem(mount.line, ['There is no file {0}', mount.source ?? path]);
     return undefined;
   }
-  const parsed = parseProperties(file.text);
-  if (!parsed.ok) throw new LineProblem(file.line, ['{0} is not valid', path]);
-  return new Map([...parsed.value].map(([name, value]) => [name, { value, line: file.line }]));
+  const properties = propertiesIn(file.bytes, file.path, (warning) => project.note(file.line, warning));
+  return new Map([...properties].map(([name, value]) => [name, { value, line: file.line }]));
 }

@@ -320,7 +320,7 @@ describe('client.properties', () => {
   });
 
   const sasl = (...lines: readonly string[]) =>
-    connectionOptions(save('c', '\ufeffsecurity.protocol = sasl_plaintext \r', 'sasl.mechanism=PLAIN', ...lines));
+    connectionOptions(save('c', 'security.protocol = sasl_plaintext \r', 'sasl.mechanism=PLAIN', ...lines));
 
   test.each([
     ['username="kim" password="a b;username=c";', 'a b;username=c'],

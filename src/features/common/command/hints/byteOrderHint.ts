@@ -5,8 +5,8 @@ import { terminalTranslator } from '../language';
 import { printHintLine } from './hint';
 
 /** The marks, decoded as Latin-1 or as UTF-8. */
-const utf16Mark = /^(?:\u00ff\u00fe|\u00fe\u00ff|\ufffd\ufffd.?\0)/s;
-const utf8Mark = /^(?:\u00ef\u00bb\u00bf|\ufeff)/;
+export const utf16Mark = /^(?:\u00ff\u00fe|\u00fe\u00ff|\ufffd\ufffd.?\0)/s;
+export const utf8Mark = /^(?:\u00ef\u00bb\u00bf|\ufeff)/;
 
 /**
  * Kafka's tools read a byte order mark as data, and their errors do not name it. Windows often writes one. So kafka-lab
@@ -19,13 +19,15 @@ export function hintAtByteOrderMark(streams: Streams, start: string | Uint8Array
   if (hint) printHintLine(streams, terminalTranslator(streams)(hint));
 }
 
+export function utf16Problem(name: Phrase): Message {
+  return [
+    "{0} is UTF-16, which Kafka's tools misread. The > of PowerShell 5 writes that. Save it as UTF-8 without a BOM",
+    name,
+  ];
+}
+
 function hintFor(text: string, name: Phrase): Message | undefined {
-  if (utf16Mark.test(text)) {
-    return [
-      "{0} is UTF-16, which Kafka's tools misread. The > of PowerShell 5 writes that. Save it as UTF-8 without a BOM",
-      name,
-    ];
-  }
+  if (utf16Mark.test(text)) return utf16Problem(name);
   if (!utf8Mark.test(text)) return undefined;
   return ["{0} begins with a byte order mark, which Kafka's tools read as data. Save it as UTF-8 without a BOM", name];
 }

@@ -3,11 +3,10 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { createSecureContext, rootCertificates, type ConnectionOptions as TlsOptions } from 'node:tls';
 import type { SASLOptions } from '@platformatic/kafka';
 import { javaHashMapOrder } from '../../../../base/jvm/hashOrder';
-import { parseProperties } from '../../../../base/jvm/properties';
-import { hasByteOrderMark, lenientText } from '../../../../base/text/userText';
 import { fileSystem } from '../../../../host/host';
 import { currentCommand, pathToOpen } from '../../../../host/process/commandState';
 import { fileBytes } from '../../../common/command/arguments/fileBytes';
+import { propertiesIn } from '../../../common/command/arguments/propertiesFile';
 import { CliRefusal } from '../../../common/command/context';
 import { type ClientOptions, savedOutputAdvice } from '../../../common/wire/brokerConnection';
 import { type KeyStore, readStore } from './stores';
@@ -23,9 +22,8 @@ const mechanisms = ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'] as const;
  * @throws CliRefusal that names the setting to correct
  */
 export async function connectionOptions(file: string): Promise<ClientOptions> {
-  const parsed = parseProperties(propertiesText(Buffer.from(fileBytes(file))));
-  if (!parsed.ok) throw new CliRefusal(['{0} cannot be read: {1}', file, parsed.error.message]);
-  const settings: Settings = new Map([...parsed.value].map(([name, value]) => [name, valueOfSetting(name, value)]));
+  const properties = propertiesIn(fileBytes(file), file);
+  const settings: Settings = new Map([...properties].map(([name, value]) => [name, valueOfSetting(name, value)]));
   for (const [name, value] of settings)
     if (settings.has('config.providers') && /^(?:ssl|sasl)\./.test(name) && /\$\{\w+:/.test(value))
       throw new CliRefusal(['{0} uses a config provider. Write the value itself into a copy of {1}', name, file]);
@@ -42,11 +40,6 @@ export async function connectionOptions(file: string): Promise<ClientOptions> {
     ...(protocol.startsWith('SASL') && { sasl: saslOptions(settings) }),
     ...(protocol.endsWith('SSL') && (await tlsOptions(settings))),
   };
-}
-
-/** Java reads a properties file as ISO-8859-1. It does not understand a byte order mark, but editors write one. */
-function propertiesText(bytes: Buffer): string {
-  return (hasByteOrderMark(bytes) ? Buffer.from(lenientText(bytes)) : bytes).toString('latin1');
 }
 
 function valueOfSetting(name: string, value: string): string {
