@@ -57,6 +57,12 @@ export interface RecordWithFate {
   readonly removedBy: LossEvent | undefined;
 }
 
+/** Neighbouring records of one batch that have the same fate and the same holders. */
+export interface FateRun extends Omit<RecordWithFate, 'record'> {
+  readonly firstOffset: number;
+  readonly count: number;
+}
+
 /** The acknowledged records that a topic had lost before it was deleted. */
 export interface DeletedTopicLoss {
   readonly topic: string;
@@ -125,11 +131,11 @@ export interface OffsetRange {
 export interface Ledger {
   /** Every record that was ever written, sorted by partition, then in the order of writing. @throws DamagedRecords */
   fates(topic: Topic, only?: OffsetRange): Iterable<RecordWithFate>;
-  /**
-   * Like `fates`, but much faster after a load, because it may leave out a batch whose records are all committed.
-   * @param countCommitted gets each such batch, without its records
-   */
+  /** Like `fates`, but much faster after a load, because it does not make the records. @throws DamagedRecords */
+  fateRuns(topic: Topic, partition?: number): Iterable<FateRun>;
   notableFates(topic: Topic, countCommitted?: (batch: LedgerBatch) => void): Iterable<RecordWithFate>;
+  /** The records of a run. @throws DamagedRecords */
+  recordsOf(run: FateRun): readonly RecordWithFate[];
   refusedWrites(topic: Topic): Iterable<RefusedWrite>;
   /** By the batch's offset in the history. Only the retries of simulated producers are known. */
   retryEffects(topic: Topic): ReadonlyMap<number, RetryEffect>;

@@ -1,15 +1,16 @@
 import { CorruptBatchError, requireIntact } from '../../base/protocol/recordBatch';
-import { decodeRecords } from '../../base/protocol/records';
+import { decodeRecords, type LogRecord } from '../../base/protocol/records';
 import { asRecordBatch } from '../../sim/log/storedBatch';
 import type { Partition, Topic } from '../../sim/model/cluster';
 import type { LedgerBatch, LossEvent, OffsetRange, RecordWithFate } from '../../sim/model/ledger';
-import { DamagedRecords, hasOldChecks, hasVanished } from '../../sim/model/ledger';
+import { DamagedRecords, type FateRun, hasOldChecks, hasVanished } from '../../sim/model/ledger';
 import type { ReplicaLog } from '../../sim/model/log';
 import { fateOf } from '../../sim/rules/fate';
 import { containsRecord } from '../../sim/rules/lineage';
 import { DecidingLogs } from './decidingLogs';
 import { ledgerBatch, ledgerRows, sealedHeader } from './ledgerRows';
 import { type RemainingRecords, remainingRecordsOf } from './removals';
+import { type BatchRow, batchFromRow } from './rows';
 import type { StateView } from './stateView';
 import type { TopicPast } from './topicPast';
 import { type TransactionEnd, TransactionEnds } from './transactionEnds';
@@ -24,13 +25,15 @@ function survivesCleaning({ cleaned }: ReplicaLog, remaining: readonly Remaining
   return !afterLastCleaning || afterLastCleaning.offsets.has(offset);
 }
 
+type RecordState = Omit<RecordWithFate, 'record'>;
+
 /** Decides the fate of each record of a partition: whether it is committed, lost, deleted, and so on. */
 class RecordClassifier {
   private readonly replicas: readonly (readonly [id: number, log: ReplicaLog])[];
   readonly logs: DecidingLogs;
   readonly transactions: TransactionEnds;
   /** Whether log compaction has ever changed a batch of the partition. */
-  private readonly isCleaned: boolean;
+  readonly isCleaned: boolean;
 
   constructor(
     private readonly view: StateView,
@@ -52,14 +55,24 @@ class RecordClassifier {
     return this.isCleaned ? remainingRecordsOf(this.view, this.partition, batch) : [];
   }
 
-  /** False also if that depends on the records themselves. */
-  isWhollyCommitted(batch: LedgerBatch): boolean {
-    if (this.isCleaned) return false;
+  /** Returns a function that decides the state of each record of this batch. */
+  statesOf(batch: LedgerBatch): (offset: number) => RecordState {
+    const { partition } = this;
+    const remaining = this.remaining(batch);
     const log = this.logs.logOf(batch);
     const end = log && batch.isTransactional ? this.transactions.endOf(batch, log) : undefined;
-    return [batch.baseOffset, batch.lastOffset].every(
-      (offset) => this.fate(batch, log, offset, [], end).fate === 'committed',
-    );
+    const transaction = end?.lostCommit ? 'commit lost' : end?.state;
+    const isMissingOnLeader = this.logs.isMissingOnLeader(batch);
+    let loss: LossEvent | undefined;
+    return (offset) => {
+      const { fate, removedBy } = this.fate(batch, log, offset, remaining, end);
+      const isVanished = hasVanished({ fate, batch });
+      if (fate === 'lost' || isVanished) loss ??= this.past.losses().causeOf(end?.lostCommit ?? batch);
+      const lostBy = fate === 'lost' ? loss : undefined;
+      const heldBy = this.holders(batch, offset, remaining);
+      const vanishedBy = isVanished ? loss : undefined;
+      return { partition, batch, heldBy, isMissingOnLeader, fate, transaction, lostBy, vanishedBy, removedBy };
+    };
   }
 
   /** The brokers whose logs have the record. */
@@ -111,41 +124,84 @@ export function* recordFates(
   topic: Topic,
   past: TopicPast,
   only?: OffsetRange,
-  countCommitted?: (batch: LedgerBatch) => void,
 ): Iterable<RecordWithFate> {
+  for (const [row, classifier] of classifiedRows(view, topic, past, only)) {
+    const batch = ledgerBatch(row);
+    const stateAt = classifier.statesOf(batch);
+    for (const record of intactRecords(topic.name, batch)) {
+      if (only && (record.offset < only.from || record.offset >= only.to)) continue;
+      yield Object.assign(stateAt(record.offset), { record });
+    }
+  }
+}
+
+/** See `Ledger.fateRuns`. */
+export function* fateRuns(view: StateView, topic: Topic, past: TopicPast, partition?: number): Iterable<FateRun> {
+  const only = partition === undefined ? undefined : { partition, from: 0, to: Number.MAX_SAFE_INTEGER };
+  for (const [row, classifier] of classifiedRows(view, topic, past, only)) {
+    const header = classifier.isCleaned ? undefined : sealedHeader(row);
+    const batch = header ?? ledgerBatch(row);
+    const stateAt = classifier.statesOf(batch);
+    const first = header && stateAt(batch.baseOffset);
+    // Without a compaction, the state changes only at the start, the end or the high watermark of a log.
+    if (first && isAlike(first, stateAt(batch.lastOffset))) {
+      yield { ...first, firstOffset: batch.baseOffset, count: batch.recordCount };
+      continue;
+    }
+    let run: FateRun | undefined;
+    for (const { offset } of intactRecords(topic.name, header ? ledgerBatch(row) : batch)) {
+      const state = stateAt(offset);
+      if (run && run.firstOffset + run.count === offset && isAlike(run, state)) run = { ...run, count: run.count + 1 };
+      else {
+        if (run) yield run;
+        run = { ...state, firstOffset: offset, count: 1 };
+      }
+    }
+    if (run) yield run;
+  }
+}
+
+/** See `Ledger.recordsOf`. */
+export function recordsOfRun(view: StateView, { firstOffset, count, ...state }: FateRun): readonly RecordWithFate[] {
+  const { partition, batch } = state;
+  const row = view
+    .sql('SELECT * FROM batch WHERE topic = ? AND partition = ? AND leader_epoch = ? AND base_offset = ?')
+    .get(partition.topicKey, batch.partition, batch.leaderEpoch, batch.baseOffset) as BatchRow;
+  return [...intactRecords(partition.topic, { ...batch, ...batchFromRow(row) })]
+    .filter(({ offset }) => firstOffset <= offset && offset < firstOffset + count)
+    .map((record) => ({ ...state, record }));
+}
+
+function isAlike(one: RecordState, other: RecordState): boolean {
+  return (
+    one.fate === other.fate &&
+    one.removedBy?.record === other.removedBy?.record &&
+    one.heldBy.join() === other.heldBy.join()
+  );
+}
+
+function* classifiedRows(
+  view: StateView,
+  topic: Topic,
+  past: TopicPast,
+  only: OffsetRange | undefined,
+): Iterable<readonly [Parameters<typeof ledgerBatch>[0], RecordClassifier]> {
   let classifier: RecordClassifier | undefined;
   for (const row of ledgerRows(view, topic, only)) {
     if (row.control !== 'none') continue;
     if (classifier?.partition.partition !== row.partition)
       classifier = new RecordClassifier(view, view.partition(topic, row.partition)!, past);
-    const header = countCommitted && sealedHeader(row);
-    if (header && classifier.isWhollyCommitted(header)) {
-      countCommitted(header);
-      continue;
-    }
-    const batch = ledgerBatch(row);
-    const { partition } = classifier;
-    try {
-      requireIntact(asRecordBatch(batch));
-      const remaining = classifier.remaining(batch);
-      const log = classifier.logs.logOf(batch);
-      const end = log && batch.isTransactional ? classifier.transactions.endOf(batch, log) : undefined;
-      const transaction = end?.lostCommit ? 'commit lost' : end?.state;
-      const isMissingOnLeader = classifier.logs.isMissingOnLeader(batch);
-      let loss: LossEvent | undefined;
-      for (const record of decodeRecords(batch)) {
-        if (only && (record.offset < only.from || record.offset >= only.to)) continue;
-        const { fate, removedBy } = classifier.fate(batch, log, record.offset, remaining, end);
-        const isVanished = hasVanished({ fate, batch });
-        if (fate === 'lost' || isVanished) loss ??= past.losses().causeOf(end?.lostCommit ?? batch);
-        const lostBy = fate === 'lost' ? loss : undefined;
-        const heldBy = classifier.holders(batch, record.offset, remaining);
-        const vanishedBy = isVanished ? loss : undefined;
-        yield { partition, batch, record, heldBy, isMissingOnLeader, fate, transaction, lostBy, vanishedBy, removedBy };
-      }
-    } catch (error) {
-      if (!(error instanceof CorruptBatchError)) throw error;
-      throw new DamagedRecords(`${topic.name}-${batch.partition}`, batch.baseOffset, error.message);
-    }
+    yield [row, classifier];
+  }
+}
+
+/** @throws DamagedRecords */
+function* intactRecords(topic: string, batch: LedgerBatch): Iterable<LogRecord> {
+  try {
+    requireIntact(asRecordBatch(batch));
+    yield* decodeRecords(batch);
+  } catch (error) {
+    if (!(error instanceof CorruptBatchError)) throw error;
+    throw new DamagedRecords(`${topic}-${batch.partition}`, batch.baseOffset, error.message);
   }
 }

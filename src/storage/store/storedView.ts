@@ -25,7 +25,7 @@ import { lossAt, lossesOfDeletedTopics, lostRecords } from './lostRecords';
 import { logOutlines, topicOutlines } from './outlines';
 import { ReplayedCluster } from './pastCluster';
 import { fileProblems, isDamaged, tablesThatDifferFromReplay } from './rebuild';
-import { recordFates } from './recordFates';
+import { fateRuns, recordFates, recordsOfRun } from './recordFates';
 import { refusedWrites } from './refusedWrites';
 import { StateView } from './stateView';
 import { singleEvents, topicHistory } from './topicHistory';
@@ -66,8 +66,9 @@ export class StoredView extends StateView implements StoredCluster {
   /** What happened to the records that producers sent. A record's "fate" is committed, lost, deleted, and so on. */
   readonly ledger: Ledger = {
     fates: (topic, only) => recordFates(this, topic, this.pastOf(topic), only),
-    notableFates: (topic, countCommitted = () => {}) =>
-      recordFates(this, topic, this.pastOf(topic), undefined, countCommitted),
+    fateRuns: (topic, partition) => fateRuns(this, topic, this.pastOf(topic), partition),
+    notableFates: (topic) => recordFates(this, topic, this.pastOf(topic)),
+    recordsOf: (run) => recordsOfRun(this, run),
     refusedWrites: (topic) => refusedWrites(this, topic),
     retryEffects: (topic) => retryEffects(this, topic),
     lostCounts: (isCounted) => addedLosses(new Map(), lostRecords(this, this.pastOf, isCounted)),
