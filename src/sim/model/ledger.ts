@@ -70,6 +70,14 @@ export interface DeletedTopicLoss {
   readonly lostBy: readonly LossEvent[];
 }
 
+/** Acknowledged records of one partition that went with their topic, or through a DeleteRecords request. */
+export interface DeletedRecords extends Pick<LossEvent, 'record' | 'cause'> {
+  readonly topic: string;
+  readonly partition: number;
+  readonly count: number;
+  readonly isWithTopic: boolean;
+}
+
 /** Thrown if a stored batch differs from what was written. */
 export class DamagedRecords extends Error {
   constructor(
@@ -156,6 +164,8 @@ export interface Ledger {
   /** The tombstones of expired offsets and groups, oldest first. */
   expiryTombstones(): readonly LogRecord[];
   lossesOfDeletedTopics(): readonly DeletedTopicLoss[];
+  /** Of the user's topics. Records that were lost, expired or compacted before do not count. */
+  deletedRecords(): readonly DeletedRecords[];
   /** The acknowledged batches with acks=all, from this offset of the history on. */
   acknowledgementsSince(firstOffset: number): Iterable<Acknowledgement>;
 }

@@ -110,7 +110,7 @@ function lostCount(
   return isLost(firstOffset) ? Math.max(0, lastOffset + 1 - firstOffset) : 0;
 }
 
-function remainingIfIntact(view: StateView, topicKey: number, batch: BatchPlace): readonly RemainingRecords[] {
+export function remainingIfIntact(view: StateView, topicKey: number, batch: BatchPlace): readonly RemainingRecords[] {
   const { partition, leaderEpoch, baseOffset } = batch;
   const row = view
     .sql('SELECT * FROM batch WHERE topic = ? AND partition = ? AND leader_epoch = ? AND base_offset = ?')

@@ -7,6 +7,7 @@ import type { Audit, PastCluster, StoredCluster, TopicOutline } from '../../sim/
 import { acknowledgementsSince } from './acknowledgements';
 import { batchDamage } from './batchDamage';
 import { memoryDatabase } from './database';
+import { deletedRecords } from './deletedRecords';
 import { historyDigest, stateDigest } from './digests';
 import {
   eventGroups,
@@ -77,6 +78,7 @@ export class StoredView extends StateView implements StoredCluster {
       lossAt(this, this.pastOf(this.topicByKey(partition.topicKey)), partition, ...place),
     expiryTombstones: () => expiryTombstones(this),
     lossesOfDeletedTopics: () => [...lossesOfDeletedTopics(this)],
+    deletedRecords: () => deletedRecords(this),
     acknowledgementsSince: (firstOffset) => acknowledgementsSince(this, firstOffset),
   };
 

@@ -11,6 +11,7 @@ import { unlessThrown } from '../../../base/unlessFailed';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { Aspect } from './aspect';
 import { requireKnownNode } from './knownNames';
+import { nearestChecks } from './nearestChecks';
 import { NotFoundError } from './notFoundError';
 import {
   isTooHigh,
@@ -24,7 +25,7 @@ import {
 } from './pattern';
 import { type RealView, ValueUnavailable } from './realView';
 import { recordChecks } from './recordAspects';
-import { type CheckTarget, type EachPartition, parseSubject } from './subjects';
+import { type CheckTarget, type EachPartition, type ParsedSubject, parseSubject } from './subjects';
 
 /** Names a value of the cluster, such as "orders-0 leader". */
 export interface ValueQuery {
@@ -56,9 +57,24 @@ const sampleValues = { number: '2', id: '2', ids: '1,2,3', list: '1,2,3', text: 
 
 /** Parses a check such as "orders-0 isr at least 2". */
 export function parseCheck(text: string): Result<Check, Message> {
-  const parsed = parseSubject(text.trim().split(/\s+/));
-  if (!parsed.ok) return parsed;
-  const { aspect, targets, rest, pattern: impliedPattern } = parsed.value;
+  const parsed = parseSubject(wordsOf(text));
+  if (parsed.ok) return withPattern(text, parsed.value);
+  const nearest = joinPhrases(
+    nearestChecks(text, isValidCheck).map((check) => `'${check}'`),
+    '{0}, {1}',
+  );
+  return nearest ? err(['"{0}" is not a check. Did you mean {1}?', text.trim(), nearest]) : parsed;
+}
+
+const wordsOf = (text: string): readonly string[] => text.trim().split(/\s+/);
+
+function isValidCheck(text: string): boolean {
+  const parsed = parseSubject(wordsOf(text));
+  return parsed.ok && withPattern(text, parsed.value).ok;
+}
+
+function withPattern(text: string, parsed: ParsedSubject): Result<Check, Message> {
+  const { aspect, targets, rest, pattern: impliedPattern } = parsed;
   // A short form such as "broker 2 stopped" implies its pattern.
   const pattern = impliedPattern ? ok(impliedPattern) : parsePattern(rest.join(' '), aspect.kind);
   if (!pattern.ok && rest.length === 0) {
@@ -71,7 +87,7 @@ export function parseCheck(text: string): Result<Check, Message> {
 
 /** Parses a query such as "orders-0 leader". */
 export function parseQuery(text: string): Result<ValueQuery, Message> {
-  const parsed = parseSubject(text.trim().split(/\s+/));
+  const parsed = parseSubject(wordsOf(text));
   if (!parsed.ok) return parsed;
   const { targets, rest, pattern } = parsed.value;
   if (pattern || rest.length > 0)
@@ -305,6 +321,8 @@ const states = [
   'the original',
   'known',
   'not known',
+  'healthy',
+  'not healthy',
 ] as const;
 
 function valuePhrase(value: Value, kind: ValueKind): Phrase {

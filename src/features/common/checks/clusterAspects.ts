@@ -1,9 +1,18 @@
 import type { Phrase } from '../../../base/text/phrase';
 import { knowledgeOf } from '../../../sim/model/knowledge';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
+import { offsetsTopic, transactionsTopic } from '../../../sim/model/topicNames';
 import type { Aspect, SubjectKind } from './aspect';
+import { healthAspect } from './health';
 import { interruptionsAspect } from './interruptions';
 import { topicFilter } from './knownNames';
+import {
+  countedPartitions,
+  type PartitionCount,
+  partitionCounts,
+  realPartitionCount,
+  whyCounted,
+} from './partitionCounts';
 import { isTooHigh } from './pattern';
 import { throttleSettings } from './throttles';
 import { unwritableTopics } from './unwritableTopics';
@@ -26,6 +35,29 @@ function findingsAspect(
   };
 }
 
+/** Kafka's own topics count too, as in kafka-topics. */
+function countAspect(count: PartitionCount): Aspect<undefined> {
+  const counted = (view: StoredCluster) => countedPartitions(view, view.topics(), count);
+  return {
+    kind: 'number',
+    label: () => [`number of ${count.title}`],
+    read: (view) => counted(view).length,
+    readFromRealCluster: async (cluster) => {
+      let sum = 0;
+      for (const topic of [...(await cluster.topics()), offsetsTopic, transactionsTopic]) {
+        const partitions = await cluster.partitions(topic);
+        if (partitions) sum += await realPartitionCount(cluster, topic, partitions, count);
+      }
+      return sum;
+    },
+    explainFailure: (view, _subject, pattern) => {
+      const partitions = counted(view);
+      if (!isTooHigh(partitions.length, pattern)) return [];
+      return whyCounted(view, partitions, count);
+    },
+  };
+}
+
 function unwritableLabel(topics: string): Phrase {
   return topics === ''
     ? ['number of topics that do not accept writes with acks=all']
@@ -35,6 +67,11 @@ function unwritableLabel(topics: string): Phrase {
 /** The properties of the whole cluster that a check can read. */
 export const clusterChecks: SubjectKind<undefined> = {
   aspects: {
+    health: healthAspect,
+    offline: countAspect(partitionCounts.offline),
+    'under-replicated': countAspect(partitionCounts['under-replicated']),
+    'under-min-isr': countAspect(partitionCounts['under-min-isr']),
+    'not-preferred': countAspect(partitionCounts['not-preferred']),
     origin: {
       kind: 'state',
       label: () => ['the cluster'],
@@ -59,5 +96,5 @@ export const clusterChecks: SubjectKind<undefined> = {
       argument: 'optional',
     },
   },
-  states: { copied: { aspect: 'origin', value: 'a copy' } },
+  states: { healthy: { aspect: 'health', value: 'healthy' }, copied: { aspect: 'origin', value: 'a copy' } },
 };

@@ -4,16 +4,15 @@ import { leaderLog } from '../../../sim/log/read';
 import { noLeader, type Partition } from '../../../sim/model/cluster';
 import { findPartition } from '../../../sim/model/findPartition';
 import { hasOldChecks } from '../../../sim/model/ledger';
-import { aliveBrokerIds } from '../../../sim/model/liveness';
 import { emptyLog, type ReplicaLog } from '../../../sim/model/log';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { knownLog } from '../command/cluster/knownLog';
-import { nodeProblem } from '../obstacles/nodeObstacles';
 import type { Aspect, SubjectKind } from './aspect';
 import { NotFoundError } from './notFoundError';
+import { runningLeaderIds } from './partitionCounts';
 import { offendingIds, type Pattern, type Value, type ValueKind, wantedIds } from './pattern';
 import { type RealPartition, type RealView, realTopicOf } from './realView';
-import { nodeProblems, topicNotFound, whyInSync, whyLeading, whyNotLeading, whyOutOfSync } from './reasons';
+import { topicNotFound, whyInSync, whyLeading, whyNotLeading, whyOffline, whyOutOfSync } from './reasons';
 
 type PartitionAspect = Aspect<TopicPartition>;
 
@@ -119,16 +118,7 @@ function logAspect(
 }
 
 function isOffline(view: StoredCluster, { leader }: Partition): boolean {
-  return !aliveBrokerIds(view).has(leader);
-}
-
-/** Why a partition has no running leader. */
-function whyOffline(view: StoredCluster, partition: Partition): readonly Phrase[] {
-  if (partition.leader !== noLeader)
-    return [nodeProblem(view, partition.leader) ?? ['broker {0} leads it', partition.leader]];
-  const candidates = [...new Set([...partition.isr, ...partition.elr])];
-  if (candidates.length === 0) return [];
-  return [...nodeProblems(view, candidates), ['only {0} may lead it', candidates.join()]];
+  return !runningLeaderIds(view).has(leader);
 }
 
 /**
@@ -166,7 +156,7 @@ export const partitionChecks: SubjectKind<TopicPartition> = {
     'high-watermark': logAspect('high watermark', 'high watermark', (log) => log.highWatermark),
     'log-start': { ...logAspect('log start offset', 'start', (log) => log.startOffset), onlyGrows: true },
     'log-end': { ...logAspect('log end offset', 'end', (log) => log.endOffset), onlyGrows: true },
-    // Whether the partition has a live leader.
+    // Whether the partition has a leader that runs.
     service: {
       kind: 'state',
       label: partitionText,

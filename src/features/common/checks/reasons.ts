@@ -39,6 +39,15 @@ export function nodeProblems(view: StoredCluster, ids?: readonly number[]): read
     .filter((problem) => problem !== undefined);
 }
 
+/** Why a partition has no running leader. */
+export function whyOffline(view: StoredCluster, partition: Partition): readonly Phrase[] {
+  if (partition.leader !== noLeader)
+    return [nodeProblem(view, partition.leader) ?? ['broker {0} leads it', partition.leader]];
+  const candidates = [...new Set([...partition.isr, ...partition.elr])];
+  if (candidates.length === 0) return [];
+  return [...nodeProblems(view, candidates), ['only {0} may lead it', candidates.join()]];
+}
+
 /** Why brokers are not in a partition's ISR, one reason for each broker. */
 export function whyOutOfSync(view: StoredCluster, partition: Partition, ids: readonly number[]): readonly Phrase[] {
   return ids.map((id): Phrase => {

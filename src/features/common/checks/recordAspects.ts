@@ -2,11 +2,12 @@ import { toText } from '../../../base/bytes';
 import { partitionText } from '../../../base/protocol/topicPartition';
 import type { Phrase } from '../../../base/text/phrase';
 import type { Topic } from '../../../sim/model/cluster';
-import type { DeletedTopicLoss, LossEvent, RecordWithFate } from '../../../sim/model/ledger';
+import type { DeletedRecords, DeletedTopicLoss, LossEvent, RecordWithFate } from '../../../sim/model/ledger';
 import { DamagedRecords, hasVanished, missedLeader } from '../../../sim/model/ledger';
 import type { RefusedWriteRecord } from '../../../sim/model/records';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../sim/model/topicNames';
+import { commandOrReason } from '../../../sim/story/causeText';
 import { dropPhrase, lossReason } from '../../../sim/story/lossText';
 import type { Aspect, SubjectKind } from './aspect';
 import { NotFoundError } from './notFoundError';
@@ -122,6 +123,27 @@ function missingIn(view: StoredCluster, scope: RecordScope): { readonly count: n
   };
 }
 
+/** A topic's name also means its earlier topics, because creating one again must not hide its deletion. */
+function deletionsIn(view: StoredCluster, scope: RecordScope): readonly DeletedRecords[] {
+  const { topic, partition } = scope;
+  const deletions = view.ledger.deletedRecords().filter((each) => each.topic === (topic ?? each.topic));
+  // This throws for a name that the cluster does not know.
+  if (deletions.length === 0) topicsOf(view, scope);
+  return deletions.filter((each) => each.partition === (partition ?? each.partition));
+}
+
+function deletionReasons(deletions: readonly DeletedRecords[]): readonly Phrase[] {
+  const distinct = new Map(deletions.map((each) => [each.record, each])).values();
+  return Array.from(distinct, ({ topic, partition, isWithTopic, cause }): Phrase => {
+    const what: Phrase = isWithTopic
+      ? ['the topic {0} was deleted', topic]
+      : ['records of {0} were deleted', partitionText({ topic, partition })];
+    return ['{0} ({1})', what, commandOrReason(cause)];
+  }).slice(0, maxDeletionReasons);
+}
+
+const maxDeletionReasons = 3;
+
 function lossReasons(losses: readonly LossEvent[]): Phrase[] {
   // Many records can share one loss, such as an unclean election. `loss.record` is its offset in the history.
   const distinctLosses = new Map(losses.map((loss) => [loss.record, loss])).values();
@@ -191,6 +213,13 @@ export const recordChecks: SubjectKind<RecordScope> = {
         return count;
       },
       explainFailure: (view, scope) => lossReasons([...lossesIn(view, scope)].flatMap(({ lostBy }) => lostBy)),
+    },
+    deleted: {
+      kind: 'number',
+      onlyGrows: true,
+      label: (scope) => ['number of deleted acknowledged records{0}', scopePhrase(scope)],
+      read: (view, scope) => deletionsIn(view, scope).reduce((sum, { count }) => sum + count, 0),
+      explainFailure: (view, scope) => deletionReasons(deletionsIn(view, scope)),
     },
     missing: {
       kind: 'number',

@@ -8,6 +8,7 @@ import { type EventFilter, type EventName, eventAspect, eventMatchers } from './
 import { groupChecks } from './groupAspects';
 import { brokerChecks, brokersChecks, controllerChecks, nodeChecks, zooKeeperChecks } from './nodeAspects';
 import { partitionChecks } from './partitionAspects';
+import { partitionCounts } from './partitionCounts';
 import type { Pattern } from './pattern';
 import { type RecordScope, recordChecks } from './recordAspects';
 import { topicChecks } from './topicAspects';
@@ -43,9 +44,26 @@ const subjectForms =
   'TOPIC-N, topic NAME, broker N, brokers, node N, controller, group NAME, records TOPIC, znode PATH, happened, ' +
   'cluster, zookeeper, no record';
 
+/** What an operator says, and the check that it stands for. */
+const shortForms: ReadonlyMap<string, string> = new Map([
+  ['no under-replicated partitions', 'cluster under-replicated none'],
+  ['no offline partitions', 'cluster offline none'],
+  ['leaders preferred', 'cluster not-preferred none'],
+]);
+
+/** The words that checks are made of, apart from names and values. */
+export function checkWords(): ReadonlySet<string> {
+  const kinds = [partitionChecks, topicChecks, brokerChecks, brokersChecks, controllerChecks, groupChecks];
+  const tables = [...kinds, recordChecks, znodeChecks, clusterChecks].flatMap((kind) => [kind.aspects, kind.states]);
+  return new Set([subjectParsers, ...tables].flatMap((table) => Object.keys(table)));
+}
+
 /** A parser for each first word of a check. It gets the remaining words. */
 const subjectParsers: Readonly<Record<string, (words: readonly string[]) => ParseResult>> = {
-  topic: (words) => parseNamedSubject(words, ['a topic'], topicChecks, (name) => name),
+  topic: (words) =>
+    words[0] === '*' && Object.hasOwn(partitionCounts, words[1] ?? '')
+      ? parseAspect(clusterChecks, /* subject */ undefined, words.slice(1))
+      : parseNamedSubject(words, ['a topic'], topicChecks, (name) => name),
   broker: (words) => parseNamedSubject(words, ['the id of a broker'], brokerChecks, wholeNumber),
   node: (words) => parseNamedSubject(words, ['the id of a node'], nodeChecks, wholeNumber),
   brokers: (words) => parseAspect(brokersChecks, /* subject */ undefined, words),
@@ -62,7 +80,7 @@ const subjectParsers: Readonly<Record<string, (words: readonly string[]) => Pars
 
 /** Parses the subject and the aspect of a check or a query. */
 export function parseSubject(words: readonly string[]): ParseResult {
-  const [first = '', ...rest] = words;
+  const [first = '', ...rest] = shortForms.get(words.join(' '))?.split(' ') ?? words;
   const partition = /^(.+)-(\d{1,9}|\*)$/.exec(first);
   if (partition) return parsePartitions(partition[1]!, partition[2]!, rest);
   const parse = Object.hasOwn(subjectParsers, first) ? subjectParsers[first] : undefined;
@@ -164,7 +182,8 @@ function parseEvent(words: readonly string[]): ParseResult {
 
 /** Parses "no record [of orders] lost". Without a topic, the scope is '*', which means all topics. */
 function parseNoRecord(words: readonly string[]): ParseResult {
-  const [, scope = '*', aspect = ''] = /^records?(?: of (\S+))? (\S+)$/.exec(words.join(' ')) ?? [];
+  const [, scope = '*', aspect] = /^records?(?: of (\S+))? (\S+)$/.exec(words.join(' ')) ?? [];
+  if (aspect === undefined) return err(['"{0}" is not a check', ['no', ...words].join(' ')]);
   const parsed = parseNamedSubject([scope, aspect], ['a topic or a partition'], recordChecks, parseRecordScope);
   return parsed.ok ? ok({ ...parsed.value, pattern: { operator: 'none', values: [] } }) : parsed;
 }

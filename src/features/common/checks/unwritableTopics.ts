@@ -20,6 +20,15 @@ export function unwritableTopics(view: StoredCluster, isSelected: (topic: string
   return Array.from(problemsByTopic(view, isSelected, problemOf).values());
 }
 
+/** Like `unwritableTopics` for all topics, but a topic's own rules for its records are no reason. */
+export function unreplicatedWrites(view: StoredCluster): readonly Phrase[] {
+  const reachability = new Reachability(view);
+  const partitions = view.topics().flatMap((topic) => (topic.deleting ? [] : view.partitions(topic)));
+  return partitions
+    .map((partition) => outageOf(view, reachability, partition) ?? waitOf(view, partition))
+    .filter((problem) => problem !== undefined);
+}
+
 /**
  * Why each selected topic refuses a write with acks=all now. A write that only waits is not refused, unless the ISR is
  * too small without the followers that it waits for.
@@ -58,6 +67,14 @@ function problemsByTopic(
 }
 
 function refusalOf(view: StoredCluster, reachability: Reachability, partition: Partition): Phrase | undefined {
+  const outage = outageOf(view, reachability, partition);
+  if (outage) return outage;
+  const tooLarge = sizeFailure(view, partition, ordinaryBatchBytes);
+  const name = partitionText(partition);
+  return tooLarge && ['{0} refuses a batch of {1} bytes: {2}', name, ordinaryBatchBytes, tooLarge.errorCode];
+}
+
+function outageOf(view: StoredCluster, reachability: Reachability, partition: Partition): Phrase | undefined {
   const name = partitionText(partition);
   if (!hasActiveLeader(view, partition)) return ['{0} has no working leader', name];
   if (clientPlaces.every((place) => reachability.whyUnreachable(place, view.node(partition.leader)!)))
@@ -65,8 +82,7 @@ function refusalOf(view: StoredCluster, reachability: Reachability, partition: P
   const minIsr = effectiveMinIsr(view, partition);
   if (partition.isr.length < minIsr)
     return ['the ISR size of {0} is {1}, but min.insync.replicas requires {2}', name, partition.isr.length, minIsr];
-  const tooLarge = sizeFailure(view, partition, ordinaryBatchBytes);
-  return tooLarge && ['{0} refuses a batch of {1} bytes: {2}', name, ordinaryBatchBytes, tooLarge.errorCode];
+  return undefined;
 }
 
 function waitOf(view: StoredCluster, partition: Partition): Phrase | undefined {
