@@ -177,6 +177,8 @@ export const oldEffects = {
   followerWaitsForDeletedRecords: '1.13.0',
   /** For a check, a dead leader counts until its session expires, and a replica that a move adds is under-replicated. */
   checksMisjudgeHealth: '2.0.0',
+  /** A broker finds the active controller, whichever controllers its settings name. */
+  brokerFindsAnyController: '2.0.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

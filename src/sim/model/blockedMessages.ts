@@ -70,7 +70,10 @@ export function withBlockedMessages(node: ClusterNode, state: LinkState): Cluste
 function blocksInKraft(broker: ClusterNode, state: LinkState): Blocks {
   const sinceMs = state.controller && cutSinceMs(cutsSinceElection(state), broker, state.controller);
   const decisions = state.controller && beginOfSilence(broker, state.controller, state);
-  return { heartbeatsMs: sinceMs, requestsMs: sinceMs, decisions };
+  const search = state.cuts.find(({ node, lacksController }) => lacksController && node === broker.id);
+  if (!search) return { heartbeatsMs: sinceMs, requestsMs: sinceMs, decisions };
+  const lostMs = Math.min(sinceMs ?? Infinity, search.sinceMs);
+  return { heartbeatsMs: lostMs, requestsMs: lostMs, decisions: earlier(decisions, electionAt(search.sinceMs, state)) };
 }
 
 function blocksWithZooKeeper(broker: ClusterNode, state: LinkState): Blocks {

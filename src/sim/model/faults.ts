@@ -34,6 +34,8 @@ interface FaultFields {
   readonly 'unreported-dir': BrokerDir;
   /** This broker got SIGTERM, and runs on while it waits for the controller. It results from other faults. */
   readonly 'pending-shutdown': { readonly broker: number };
+  /** This broker's settings lead it to no controller that could name the active one. It knows `lastLeader`, or -1. */
+  readonly 'unfound-controller': { readonly broker: number; readonly lastLeader: number };
   /** ZooKeeper does not answer. An ensemble without a majority counts as 'stopped'. */
   readonly 'zookeeper-down': { readonly process: 'stopped' | 'killed' | 'paused' };
   /** ZooKeeper has lost its data, and the brokers have kept theirs. This fault has no fields. */
@@ -72,6 +74,8 @@ export type Cut = FaultOf<'cut'> & {
   readonly sinceMs: number;
   /** Set if this cut stands for a `wrong-address` fault of `node`. Then `other` equals `node`, so no link is cut. */
   readonly affectedPeer?: AffectedPeer;
+  /** Set if this cut stands for the fault `unfound-controller` of `node`. It cuts no link either. */
+  readonly lacksController?: true;
 };
 
 /** A slow link, with the cluster time (ms) at which it became slow. */
@@ -111,6 +115,13 @@ const targetFormats: {
   },
   'slow-follower': brokerTargetFormat,
   'pending-shutdown': brokerTargetFormat,
+  'unfound-controller': {
+    write: ({ broker, lastLeader }) => `${broker} ${lastLeader}`,
+    read(target) {
+      const [broker, lastLeader] = target.split(' ').map(Number);
+      return { broker: broker!, lastLeader: lastLeader! };
+    },
+  },
   'lose-ack': {
     write: ({ topic, partition }) => `${topic}-${partition}`,
     read(target) {

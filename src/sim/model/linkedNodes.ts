@@ -24,7 +24,12 @@ export function reachesController(view: ClusterView, nodeId: number): boolean {
   const node = view.node(nodeId);
   // A broker that has lost only ZooKeeper can still send requests to the controller.
   const isBlocked = node?.controllerCutSinceMs !== undefined && node.sessionCutSinceMs === undefined;
-  return !isBlocked && isLinked(view, nodeId, view.activeController().id);
+  return !isBlocked && !seeksController(view, nodeId) && isLinked(view, nodeId, view.activeController().id);
+}
+
+/** Whether this broker's settings lead it to no controller that could name the active one. */
+export function seeksController(view: ClusterView, nodeId: number): boolean {
+  return view.cuts().some(({ node, lacksController }) => lacksController && node === nodeId);
 }
 
 /** The cluster time (ms) since which a node reaches no other controller. Undefined if it does, or if there is none. */

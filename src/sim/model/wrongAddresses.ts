@@ -29,6 +29,11 @@ export function wrongAddressAsCut({
   return { kind: 'cut', node: broker, other: broker, isOutgoing: true, affectedPeer, sinceMs };
 }
 
+/** Like `wrongAddressAsCut`. `withBlockedMessages` stops all messages between this broker and the controller. */
+export function unfoundControllerAsCut({ broker, sinceMs }: FaultOf<'unfound-controller'> & Pick<Cut, 'sinceMs'>): Cut {
+  return { kind: 'cut', node: broker, other: broker, isOutgoing: true, lacksController: true, sinceMs };
+}
+
 /** The cluster time (ms) since which broker `from` has used a wrong address of `to`; undefined if it does not. */
 function wrongAddressSinceMs(view: ClusterView, from: number, to: number): number | undefined {
   const fault = view.cuts().find(({ node, affectedPeer }) => node === to && affectedPeer === 'brokers');

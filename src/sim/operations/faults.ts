@@ -83,6 +83,7 @@ const clearHandlers: FaultReaders<[Turn, readonly number[]], void> = {
   // These two end when the broker reaches the controller, or when its process ends.
   'unreported-dir': 'nothing',
   'pending-shutdown': 'nothing',
+  'unfound-controller': 'nothing', // It ends when a controller in the broker's settings runs.
   // Like a node, ZooKeeper must be started or resumed. Nothing brings its data back.
   'zookeeper-down': 'nothing',
   'zookeeper-emptied': 'nothing',

@@ -49,6 +49,10 @@ const faultEventBuilders: {
       ? nodeEvent('fault', facts, broker, ['no longer gives {0} a wrong address', peer], 'address corrected')
       : nodeEvent('fault', facts, broker, ['advertises an address that {0} cannot reach', peer], 'wrong address');
   },
+  'unfound-controller': ({ broker }, { sinceMs }, facts) => {
+    const what = sinceMs === null ? 'finds the active controller again' : 'cannot find the active controller';
+    return nodeEvent('fault', facts, broker, [what], what);
+  },
   'slow-follower': ({ broker }, { sinceMs }, facts) => {
     const what =
       sinceMs === null ? 'fetches from the leaders again' : 'stops fetching from the leaders (slow follower)';

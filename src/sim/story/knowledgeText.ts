@@ -45,6 +45,13 @@ export function staleBrokersText(ids: readonly number[]): Phrase {
   ];
 }
 
+export function fewControllersText(ids: readonly number[]): Phrase {
+  return [
+    'These brokers may be fenced after an election, because their settings name too few controllers: {0}',
+    ids.join(', '),
+  ];
+}
+
 /** One sentence for the facts that a copy assumes, one for those that it lacks, and one for each other gap. */
 export function* gapTexts(knowledge: Knowledge): Iterable<Phrase> {
   const { facts, droppedSettings, staleBrokers, unseenTargets, assumedBroker, isFromEarlierRelease } = knowledge;

@@ -44,6 +44,8 @@ const eventsByFault: FaultReaders<[ClusterView], Iterable<DueEvent>> = {
   // `controllerWaitEvents` has the timers of these two, because they must run before the broker gets a new session.
   'unreported-dir': 'nothing',
   'pending-shutdown': 'nothing',
+  // The broker gets no metadata updates, so it may miss the election of a leader.
+  'unfound-controller': ({ broker }, view) => lagEvent(view, broker),
   // `nodeEvents` has the timer of a broker that is catching up.
   'catch-up-time': 'nothing',
   'catching-up': 'nothing',

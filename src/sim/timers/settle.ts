@@ -1,4 +1,5 @@
 import { NewConnections } from '../cluster/brokerAddresses';
+import { updateControllerSearches } from '../cluster/kraft/controllerSearch';
 import { brokersWithMultipleDirs, createReplicas } from '../cluster/replicaDirs';
 import { removeTopicOffsets } from '../coordinators/groups';
 import { reloadCoordinator } from '../coordinators/reload';
@@ -151,6 +152,9 @@ export class PendingBrokerWork {
     'offline-dir': 'nothing',
     'unreported-dir': 'nothing',
     'pending-shutdown': 'nothing',
+    'unfound-controller': () => {
+      this.isLinkRepaired = true;
+    },
     'zookeeper-emptied': 'nothing',
     'zookeeper-down': () => {
       this.isLinkRepaired = true;
@@ -165,6 +169,8 @@ export class PendingBrokerWork {
 
   /** Does the collected work. The affected followers fetch, unless a throttle or a fault holds them back. */
   settle(turn: Turn): void {
+    const { hasNewController } = this.connections;
+    if (hasNewController || this.changedBrokers.size > 0) updateControllerSearches(turn, hasNewController);
     this.connections.updateAddressFaults(turn);
     if (this.isLinkRepaired) for (const { id } of turn.nodes().filter(isBroker)) this.recoveredBrokers.add(id);
     for (const broker of this.recoveredBrokers) turn.brokersToCatchUp.add(broker);

@@ -15,7 +15,7 @@ import {
   type ReplicaLocation,
 } from '../../sim/model/replicaDirs';
 import type { FormattedDir, QuorumVoter } from '../../sim/model/storage';
-import { wrongAddressAsCut } from '../../sim/model/wrongAddresses';
+import { unfoundControllerAsCut, wrongAddressAsCut } from '../../sim/model/wrongAddresses';
 import { TopicsView } from './topicsView';
 
 /** Reads log directories, faults and voters from the cluster's file. */
@@ -43,7 +43,11 @@ export class DisksView extends TopicsView {
 
   /** The cut network links. A wrong advertised address counts as a cut link too. */
   cuts(): readonly Cut[] {
-    this.diskCache.cuts ??= [...this.readFaults('cut'), ...this.readFaults('wrong-address').map(wrongAddressAsCut)];
+    this.diskCache.cuts ??= [
+      ...this.readFaults('cut'),
+      ...this.readFaults('wrong-address').map(wrongAddressAsCut),
+      ...this.readFaults('unfound-controller').map(unfoundControllerAsCut),
+    ];
     return this.diskCache.cuts;
   }
 

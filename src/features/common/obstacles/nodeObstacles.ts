@@ -4,6 +4,7 @@ import { unelectableVoters } from '../../../sim/cluster/kraft/quorum';
 import { isByCommand } from '../../../sim/model/causes';
 import type { ClusterNode } from '../../../sim/model/cluster';
 import { knowledgeOf } from '../../../sim/model/knowledge';
+import { seeksController } from '../../../sim/model/linkedNodes';
 import { isConsideredAlive } from '../../../sim/model/liveness';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../sim/model/turn';
@@ -67,7 +68,9 @@ export function sessionObstacle(view: ClusterView, node: ClusterNode): Obstacle 
   const zooKeeper = zooKeeperObstacle(view);
   if (zooKeeper) return { ...zooKeeper, nodes, text: ['{0} is running, but cannot register without ZooKeeper', name] };
   if (sinceMs !== undefined) {
-    const text: Phrase = ['{0} is running, but a cut link blocks its heartbeats', name];
+    const text: Phrase = seeksController(view, node.id)
+      ? ['{0} cannot find the active controller, because its settings name too few controllers', name]
+      : ['{0} is running, but a cut link blocks its heartbeats', name];
     return { kind: 'blocked-heartbeats', nodes, sinceMs, text };
   }
   const text: Phrase = ['{0} is running, but has not joined the cluster yet', name];

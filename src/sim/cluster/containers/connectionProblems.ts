@@ -88,16 +88,10 @@ function quorumProblem(
   container: Container,
   node: ClusterNode,
 ): ContainerProblem | undefined {
-  const controllerIdAt = (address: Address): number | undefined => {
-    const { end } = network.route(container, address, /* assumesAllRun */ true);
-    if (typeof end === 'string' || end.container.program.kind !== 'kafka') return undefined;
-    const { properties } = end.container.program;
-    return controllerListenerNames(properties).includes(end.listenerName!) ? configuredId(properties) : undefined;
-  };
   const voters = listedVoters(node.properties);
   if (voters.length === 0) {
     const servers = node.properties[bootstrapConfig] ?? '';
-    if (addressesIn(servers, 0).some((address) => controllerIdAt(address) !== undefined)) return undefined;
+    if (controllerIdsAt(network, container, servers).length > 0) return undefined;
     return {
       message: ['{0}={1} leads to no controller from its container', bootstrapConfig, servers],
       setting: bootstrapConfig,
@@ -105,7 +99,7 @@ function quorumProblem(
   }
   // A controller votes for itself without a connection. But the broker in the same process must connect to register.
   const wrong = voters.filter(
-    (voter) => (isBroker(node) || voter.id !== node.id) && controllerIdAt(voter) !== voter.id,
+    (voter) => (isBroker(node) || voter.id !== node.id) && controllerIdAt(network, container, voter) !== voter.id,
   );
   const [first] = wrong;
   if (!first || 2 * wrong.length < voters.length) return undefined;
@@ -118,6 +112,19 @@ function quorumProblem(
     ],
     setting: votersConfig,
   };
+}
+
+/** The controllers to which a list of addresses leads from a container, whether they run or not. */
+export function controllerIdsAt(network: ContainerNetwork, container: Container, list: string): readonly number[] {
+  const ids = addressesIn(list, 0).map((address) => controllerIdAt(network, container, address));
+  return ids.filter((id) => id !== undefined);
+}
+
+function controllerIdAt(network: ContainerNetwork, container: Container, address: Address): number | undefined {
+  const { end } = network.route(container, address, /* assumesAllRun */ true);
+  if (typeof end === 'string' || end.container.program.kind !== 'kafka') return undefined;
+  const { properties } = end.container.program;
+  return controllerListenerNames(properties).includes(end.listenerName!) ? configuredId(properties) : undefined;
 }
 
 function addressesIn(list: string, defaultPort: number): readonly Address[] {

@@ -1,5 +1,6 @@
 import type { NumberSetting } from '../../../../base/profiles/settingValues';
 import type { Phrase } from '../../../../base/text/phrase';
+import { brokersWithFewControllers } from '../../../../sim/cluster/kraft/controllerSearch';
 import { isElrEnabled } from '../../../../sim/cluster/kraft/features';
 import { lacksMuch } from '../../../../sim/log/largeCopies';
 import type { ClusterNode } from '../../../../sim/model/cluster';
@@ -9,7 +10,7 @@ import { type FactKind, type Knowledge, knowledgeOf } from '../../../../sim/mode
 import { isCutBy } from '../../../../sim/model/links';
 import { isBroker } from '../../../../sim/model/liveness';
 import type { ClusterView } from '../../../../sim/model/turn';
-import { gapTexts } from '../../../../sim/story/knowledgeText';
+import { fewControllersText, gapTexts } from '../../../../sim/story/knowledgeText';
 import { type FailureKind, type Goal, isRackKind } from '../terms';
 import type { Places } from './places';
 
@@ -44,6 +45,9 @@ export function* doubtsAbout(view: ClusterView, places: Places, isAboutAllTopics
   if (view.nodes().some((node) => isStartingBroker(node) && (view.catchUpTimeMs() > 0 || lacksMuch(view, node.id))))
     yield { text: ['The search leaves out the time that a starting broker needs to catch up.'] };
   yield* doubtsAboutTimeouts(view);
+  const exposedIds = brokersWithFewControllers(view);
+  if (exposedIds.length > 0)
+    yield { text: fewControllersText(exposedIds), affects: (_kind, _goal, failureCount) => failureCount > 0 };
   if (places.lacksRacksOfVoters)
     yield {
       text: ['It assumes that no rack holds a majority of the voters. Give their racks: --controller-racks a,b,c'],

@@ -12,6 +12,7 @@ const unnamedKinds: readonly FaultKind[] = [
   'offline-dir',
   'unreported-dir',
   'pending-shutdown',
+  'unfound-controller',
 ];
 
 /** The user's faults of nodes, links and disks, such as "slow-follower 3". */
