@@ -17,10 +17,12 @@ function healthProblems(view: StoredCluster): readonly Phrase[] {
   const problems: Phrase[] = [...(zooKeeper ? [zooKeeper.text] : []), ...nodeProblems(view)];
   if (aliveBrokerIds(view).size === 0) problems.push(['no broker is alive']);
   if (!view.controller.isAvailable(view)) problems.push(['no controller is active']);
-  for (const count of [partitionCounts.offline, partitionCounts['under-replicated']]) {
+  for (const [sentence, count] of [
+    ['offline partitions: {0}', partitionCounts.offline],
+    ['under-replicated partitions: {0}', partitionCounts['under-replicated']],
+  ] as const) {
     const partitions = countedPartitions(view, view.topics(), count);
-    if (partitions[0])
-      problems.push([`${count.title}: {0}`, somePartitions(partitions.length, partitionText(partitions[0]))]);
+    if (partitions[0]) problems.push([sentence, somePartitions(partitions.length, partitionText(partitions[0]))]);
   }
   // A cut link or a slow follower stops writes before any ISR shrinks.
   return problems.length > 0 ? problems : unreplicatedWrites(view);
