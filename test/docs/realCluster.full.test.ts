@@ -141,3 +141,20 @@ test.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])(
     await (await newReader(profile)).reader.useClientFile();
   },
 );
+
+test.each([
+  ['controller.quorum.voters=1@localhost:19092', 'NO: Broker 4 names only 1 of 3 controllers.\n'],
+  ['num.io.threads=4', 'yes\n'],
+])('can_stop for a voter, if a broker has %s', async (setting, answer) => {
+  const cluster = await createCluster({ combined: true, seed: 7, throwOnFailure: false });
+  onTestFinished(cluster.close);
+  const reader = new Reader(async (script) => withoutWarnings((await cluster.shell(`exec 2>&1\n${script}`)).stdout));
+  await reader.type(
+    `kafka-lab broker config 3 | grep -e '^controller[.]' | grep -v '^${setting.split('=')[0]}=' > 4.properties`,
+    `printf '%s\\n' process.roles=broker node.id=4 listeners=PLAINTEXT://:9095 ${setting} >> 4.properties`,
+    'kafka-storage format -c 4.properties -t "$(kafka-cluster cluster-id --bootstrap-server $SERVERS | sed "s/.* //")"',
+    'kafka-server-start -daemon 4.properties',
+  );
+  expect(await reader.type('can_stop 1')).toBe(answer);
+  expect(await reader.type('can_stop 4')).toBe('yes\n');
+});

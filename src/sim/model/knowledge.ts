@@ -34,6 +34,13 @@ export const throttledReplicasConfigs: readonly string[] = [
 /** `assumed`: the copy has a likely value. `missing`: the copy has no value, or only a part of a list. */
 export type FactState = 'read' | 'assumed' | 'missing';
 
+/** Directories of several brokers that may be on one disk. */
+export interface SharedDisk {
+  readonly dirs: readonly { readonly broker: number; readonly path: string }[];
+  /** Each directory reports the free space of the whole disk, so their sum is too high by this much. */
+  readonly repeatedBytes: number;
+}
+
 /** What a copy knows about its original. It describes the moment of copying, so later commands do not change it. */
 export interface Knowledge {
   /** A copy from an earlier release lacks the newer kinds of facts. */
@@ -64,6 +71,13 @@ export interface Knowledge {
   readonly hasUncomparedMetadata?: true;
   /** By broker id and directory: the free bytes that the original has reported, plus those of the copied replicas. */
   readonly dirCapacities?: Readonly<Record<number, Readonly<Record<string, number>>>>;
+  readonly sharedDisks?: readonly SharedDisk[];
+  /** Brokers whose settings name so few controllers that they may not find a new one. */
+  readonly fewControllers?: readonly number[];
+  /** Brokers from which no follower fetched, and that advertise another port for replication than they listen on. */
+  readonly unprovedAddresses?: readonly number[];
+  /** A broker may be older than 3.7, and then refuses writes to a partition with fewer replicas than its minimum. */
+  readonly mayLackMinIsrCap?: true;
   readonly movingPartitions: number;
   /** An earlier release made the copy, and did not store what it read. */
   readonly isFromEarlierRelease?: true;

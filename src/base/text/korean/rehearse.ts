@@ -93,4 +93,18 @@ export const rehearsalSentences = {
   'kafka-reassign-partitions refuses {0}{1}: {2}': 'kafka-reassign-partitions가 {0}{을/를} 거부합니다{1}: {2}',
   'After each start, the rehearsal waits {0} for the broker to catch up. You must wait for full ISRs too.':
     '리허설은 브로커를 시작할 때마다 따라잡도록 {0} 동안 기다립니다. 실제 작업에서도 ISR이 모두 복구될 때까지 기다리세요.',
+  'No follower fetches from these brokers, and they advertise another port than they listen on: {0}':
+    '다음 브로커는 복제해 가는 팔로워가 없고, 광고하는 포트가 실제로 여는 포트와 다릅니다: {0}',
+  '{0} has fewer replicas than min.insync.replicas. Before Kafka 3.7, it refuses writes with acks=all.':
+    '{0}의 레플리카 수가 min.insync.replicas보다 적습니다. Kafka 3.7 이전 버전에서는 acks=all 쓰기를 거부합니다.',
+  'All log directories of broker {0} are cordoned. Since 4.3.2, Kafka refuses a plan that names it.':
+    '브로커 {0}의 로그 디렉터리가 모두 cordon 상태입니다. Kafka 4.3.2부터는 이 브로커가 들어 있는 계획을 거부합니다.',
+  'Brokers {0} have one host, and may share a disk. The plan needs {1} of it, but only {2} is free.':
+    '브로커 {0}의 호스트가 같아서 디스크를 함께 쓸 수 있습니다. 계획에 필요한 공간은 {1}, 여유 공간은 {2}입니다.',
+  'A simulation of what was read found no problem with leaders, ISRs or the quorum.':
+    '읽어 온 정보로 시뮬레이션한 결과 리더, ISR, 쿼럼에서 문제를 찾지 못했습니다.',
+  'Not checked: load, network, hardware, logins, clients, changes since the copy.':
+    '확인하지 않음: 부하, 네트워크, 하드웨어, 인증, 클라이언트, 복사 이후의 변경',
+  'This is a simulation of what was read: leaders, ISRs and the quorum.':
+    '읽어 온 리더, ISR, 쿼럼 정보로 시뮬레이션한 결과입니다.',
 } as const;

@@ -6,7 +6,7 @@ import { parsePartitionList } from '../../../sim/cluster/zookeeper/reassignmentZ
 import { bytesOfLog } from '../../../sim/log/segments';
 import type { Partition } from '../../../sim/model/cluster';
 import { findPartition } from '../../../sim/model/findPartition';
-import { knowledgeOf } from '../../../sim/model/knowledge';
+import { knowledgeOf, type SharedDisk } from '../../../sim/model/knowledge';
 import { logDirsOf } from '../../../sim/model/logDirs';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { sizeText } from './layout';
@@ -65,14 +65,43 @@ export function checkSpace(
   placed: readonly PlacedReplica[],
 ): SpaceCheck {
   const check: SpaceCheck = { risks: [], unknowns: [], isUnchecked: false };
-  if (!knowledgeOf(view)) return check;
-  for (const [broker, needs] of groupBy(needsOf(view, arrivals, placed), (need) => need.broker)) {
+  const knowledge = knowledgeOf(view);
+  if (!knowledge) return check;
+  const allNeeds = needsOf(view, arrivals, placed);
+  for (const [broker, needs] of groupBy(allNeeds, (need) => need.broker)) {
     const freeByDir = freeBytesOf(view, broker);
     if (freeByDir.size === 0) check.isUnchecked = true;
     else addProblem(check, broker, needs, freeByDir, cordonedDirsOf(view, view.node(broker)!));
   }
+  if (check.risks.length > 0) return check;
+  for (const disk of knowledge.sharedDisks ?? []) check.unknowns.push(...sharedDiskUnknowns(view, disk, allNeeds));
   return check;
 }
+
+function sharedDiskUnknowns(
+  view: StoredCluster,
+  { dirs, repeatedBytes }: SharedDisk,
+  needs: readonly Need[],
+): readonly Unknown[] {
+  const mayArrive = (need: Need) =>
+    dirs.some(({ broker, path }) => broker === need.broker && (need.dir ?? path) === path);
+  const bytes = sum(needs.filter(mayArrive).map((need) => need.bytes));
+  if (bytes === 0) return [];
+  const free = Math.max(
+    0,
+    sum(dirs.map(({ broker, path }) => freeBytesOf(view, broker).get(path) ?? 0)) - repeatedBytes,
+  );
+  if (bytes <= free) return [];
+  const text: Phrase = [
+    'Brokers {0} have one host, and may share a disk. The plan needs {1} of it, but only {2} is free.',
+    [...new Set(dirs.map(({ broker }) => broker))].join(', '),
+    sizeText(bytes),
+    sizeText(free),
+  ];
+  return [{ fact: 'freeSpace', text, commands: [] }];
+}
+
+const sum = (numbers: Iterable<number>): number => [...numbers].reduce((total, each) => total + each, 0);
 
 function needsOf(view: StoredCluster, arrivals: readonly Arrival[], placed: readonly PlacedReplica[]): readonly Need[] {
   const keyOf = ({ partition, broker }: Follower) => `${partitionText(partition)}-${broker}`;
@@ -93,7 +122,6 @@ function addProblem(
   freeByDir: ReadonlyMap<string, number>,
   cordonedDirs: readonly string[],
 ): void {
-  const sum = (numbers: Iterable<number>) => [...numbers].reduce((total, each) => total + each, 0);
   const bytesWhere = (isCounted: (dir: string | undefined) => boolean) =>
     sum(needs.filter(({ dir }) => isCounted(dir)).map(({ bytes }) => bytes));
   const shortage = (bytes: number, free: number): Phrase => [

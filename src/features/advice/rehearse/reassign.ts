@@ -6,6 +6,7 @@ import { fileSystem } from '../../../host/host';
 import type { ToolResult } from '../../../host/interfaces/shell';
 import { join } from '../../../host/paths';
 import { setCopyRate } from '../../../sim/cluster/catchUp';
+import { isCordoned } from '../../../sim/cluster/cordons';
 import { parseReassignments, type ZnodeReassignment } from '../../../sim/cluster/zookeeper/reassignmentZnode';
 import { canBeUsedUp, canBeUsedUpByWrites, isUsedUp } from '../../../sim/log/emptyAnswers';
 import { missingBytes } from '../../../sim/log/partialCopy';
@@ -32,6 +33,7 @@ import { replicaObstacle } from '../../common/obstacles/replicaObstacles';
 import { type Arrival, checkSpace, placedReplicas } from './diskSpace';
 import { lastJoinMs } from './joinTimes';
 import { brokerRisks } from './risks';
+import { settingUnknowns } from './settingDoubts';
 import { withTemporaryCopy } from './temporaryCopy';
 import { TestWrites, type WriteTarget } from './testWrites';
 import { type Follower, listsThrottledReplicas, slowestFollower, throttleRisks } from './throttles';
@@ -193,6 +195,7 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
 function surveyPlan(view: StoredCluster, plan: string, { throttle, additional }: ReassignOptions) {
   const { arrivals, ...traffic } = planTraffic(view, parseReassignments(plan), throttle ?? null);
   const ids = new Set(traffic.plannedMoves.flatMap(({ target, before }) => [...target.replicas, before.leader]));
+  const targetIds = new Set(traffic.plannedMoves.flatMap(({ target }) => target.replicas));
   // --throttle replaces the rates that the brokers have now.
   const keepsThrottles = !throttle && listsThrottledReplicas(view);
   const followers = traffic.plannedMoves.flatMap(newFollowers);
@@ -213,15 +216,36 @@ function surveyPlan(view: StoredCluster, plan: string, { throttle, additional }:
     isTiny: !!throttle && canBeUsedUp(view, throttle),
     isSpaceUnchecked: space.isUnchecked,
     knowledge,
-    faults: [...space.risks, ...brokerRisks(view, (id) => ids.has(id)), ...throttleRisks([slowest])],
+    faults: [
+      ...cordonRisks(view, targetIds),
+      ...space.risks,
+      ...brokerRisks(view, (id) => ids.has(id)),
+      ...throttleRisks([slowest]),
+    ],
     unknowns: [
       ...unknownsOf(knowledge, facts),
       ...droppedSettingUnknowns(knowledge?.droppedPlanSettings),
       ...quorumLagUnknowns(view, []),
+      ...settingUnknowns(view, { mayStop: () => false, mayLead: (id) => targetIds.has(id) }),
       ...finishedMoveUnknowns(view),
       ...space.unknowns,
     ],
   };
+}
+
+/** Kafka refuses such a plan since 4.3.2. A copy cannot tell that release from 4.3.1, which ignores the cordon. */
+function cordonRisks(view: ClusterView, targetIds: ReadonlySet<number>): readonly Phrase[] {
+  const ids = view
+    .nodes()
+    .filter((node) => targetIds.has(node.id) && isCordoned(view, node))
+    .map(({ id }) => id);
+  if (ids.length === 0) return [];
+  return [
+    [
+      'All log directories of broker {0} are cordoned. Since 4.3.2, Kafka refuses a plan that names it.',
+      ids.join(', '),
+    ],
+  ];
 }
 
 function writeTargetOf(view: ClusterView, target: ZnodeReassignment): WriteTarget | undefined {

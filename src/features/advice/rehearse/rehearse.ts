@@ -169,7 +169,8 @@ interface Judged {
 /** Adds what holds for every rehearsal in this folder, whatever it tries. */
 function withFactsOfCopy<T extends Judged>(context: CliContext, result: T): T {
   const { verdict, risks, unknowns, unchecked = [] } = result.judgement;
-  const { staleBrokers, hasUncomparedMetadata } = knowledgeOf(context.open().view) ?? {};
+  const knowledge = knowledgeOf(context.open().view);
+  const { staleBrokers, hasUncomparedMetadata } = knowledge ?? {};
   const text = hiddenCopyText(context);
   const judgement = judge(
     verdict === 'not safe',
@@ -178,6 +179,10 @@ function withFactsOfCopy<T extends Judged>(context: CliContext, result: T): T {
   );
   return {
     ...result,
-    judgement: { ...judgement, unchecked: hasUncomparedMetadata ? [...unchecked, 'oldMetadata'] : unchecked },
+    judgement: {
+      ...judgement,
+      isAboutCopy: knowledge !== undefined,
+      unchecked: hasUncomparedMetadata ? [...unchecked, 'oldMetadata'] : unchecked,
+    },
   };
 }

@@ -17,6 +17,7 @@ import { safeOrder, shrunkPartitions } from './order';
 import { type Outage, OutageTracker } from './outages';
 import { worstFirst } from './ranking';
 import { brokerRisks, catchUpRisks, outageRisks, reassignmentRisks, surveyPartitions } from './risks';
+import { settingUnknowns } from './settingDoubts';
 import { TestWrites } from './testWrites';
 import {
   followersOn,
@@ -110,6 +111,7 @@ export function loseBrokers(session: ClusterSession, cause: CommandCause, broker
     const unknowns = [
       ...unknownsOf(knowledgeOf(view), ['controllerRoles']),
       ...quorumLagUnknowns(view, brokers),
+      ...settingUnknowns(view, { mayStop: (id) => brokers.includes(id), mayLead: canReplace }),
       ...finishedMoves,
     ];
     const judgement = judge(!hasController || outages.some(isWorseThanElection), risks, unknowns, writes.risks);
@@ -250,6 +252,10 @@ export function restartBrokers(
     const unknowns = [
       ...unknownsOf(knowledge, mayBeThrottled ? ['controllerRoles', 'throttles'] : ['controllerRoles']),
       ...quorumLagUnknowns(view, restartOrder),
+      ...settingUnknowns(view, {
+        mayStop: (id) => restartOrder.includes(id),
+        mayLead: (id) => before.survey.inSyncIds.has(id),
+      }),
       ...absentBrokerUnknowns(knowledge?.absentBrokers.filter((id) => !ids.includes(id)) ?? []),
       ...before.finishedMoves,
     ];

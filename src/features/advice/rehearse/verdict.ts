@@ -20,6 +20,8 @@ export interface Unknown {
     | 'absentBrokers'
     | 'laggingBrokers'
     | 'quorumLag'
+    | 'controllerAddresses'
+    | 'brokerAddresses'
     | 'movingPartitions'
     | 'earlierRelease'
     | 'droppedSettings'
@@ -39,6 +41,8 @@ export interface Judgement {
   readonly unknowns: readonly Unknown[];
   /** What saved text never shows. It does not change the verdict, because no command could add it. */
   readonly unchecked?: readonly ('freeSpace' | 'oldMetadata')[];
+  /** The cluster is a copy of a real one, of which the simulation knows only a part. */
+  readonly isAboutCopy?: boolean;
 }
 
 /**
@@ -169,6 +173,16 @@ const oldMetadataText: Phrase = [
   'Not checked: whether the broker that answered had old metadata. A copy of the running cluster checks this.',
 ];
 
+/** What no verdict on a real cluster covers. */
+export const uncheckedOnCopyText: Phrase = [
+  'Not checked: load, network, hardware, logins, clients, changes since the copy.',
+];
+
+const scopeTexts: readonly Phrase[] = [
+  ['A simulation of what was read found no problem with leaders, ISRs or the quorum.'],
+  uncheckedOnCopyText,
+];
+
 /** The verdict, and its reasons as a list. */
 export function* verdictLines(judgement: Judgement, canvas: Canvas): Iterable<string> {
   const { verdict, risks, unknowns, unchecked = [] } = judgement;
@@ -178,6 +192,7 @@ export function* verdictLines(judgement: Judgement, canvas: Canvas): Iterable<st
   const isSafe = verdict === 'safe';
   const lacksSpace = verdict !== 'not safe' && unchecked.includes('freeSpace');
   yield colour(translate(lacksSpace ? ['{0} ({1})', heading, ['free disk space was not checked']] : heading));
+  if (isSafe && judgement.isAboutCopy) for (const text of scopeTexts) yield* wrapText(translate(text), canvas);
   if (isSafe && unchecked.includes('oldMetadata')) yield* wrapText(paint.warning(translate(oldMetadataText)), canvas);
   for (const risk of risks) yield* wrapText(paint.bad(`- ${translate(risk)}`), canvas);
   if (verdict === 'not safe' && unknowns.length > 0) yield translate(['Also unknown:']);

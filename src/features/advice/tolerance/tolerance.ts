@@ -114,6 +114,7 @@ export async function showTolerance(
     transactionsHint: subject.transactionsHint,
     acks: options.acks,
     isAboutCluster: !hasSettings,
+    isAboutCopy: subject.isCopy === true,
     hasOwnIds,
     cells,
     told,

@@ -2,15 +2,16 @@ import { configCatalog } from '../../../base/profiles/configs/configCatalog';
 import type { Knowledge } from '../../../sim/model/knowledge';
 import type { ClusterView } from '../../../sim/model/turn';
 import type { SavedCluster } from './savedCluster';
+import { differingSettings } from './unprovedSettings';
 
 // A setting that the copy lacks makes every verdict "unknown", unless one of these two lists has it.
 
-/** The settings that cannot change the result of any rehearsal. */
+/** The settings that a rehearsal can do without. `unprovedSettings` and `oldFormatNames` check some of their values. */
 const harmless: readonly RegExp[] = [
   // The copy gets these facts in another way, and knows whether it has read them.
   /^(?:broker\.id|node\.id|process\.roles|(?:metadata\.)?log\.dirs?|authorizer\..*)$/,
   /^controller\.quorum\.(?:voters|bootstrap\.servers|auto\.join\.enable)$/,
-  // Addresses and security. The ISRs and the brokers' answers show that they work.
+  // Addresses and security. The ISRs show that those of the leaders work.
   /^(?:advertised\.)?(?:host\.name|port)$|^zookeeper\.(?!metadata\.migration\.enable)|listener|ip\.overrides/,
   /^(?:security|sasl|principal|config\.providers)\b|ssl\.|password|secret|master\.key|^super\.users$|^allow\.everyone/,
   // Plugins that only watch, or that decide only about clients and new topics.
@@ -42,13 +43,31 @@ export function droppedSettingsOf(
   otherNames: Iterable<string>,
 ): Pick<Knowledge, 'droppedSettings' | 'droppedPlanSettings'> {
   const all = new Set([...otherNames, ...uncopiedNames(view, cluster), ...unprintedNames(view, cluster)]);
-  const names = [...all].filter(mayMatter).sort();
+  const names = [
+    ...new Set([...[...all].filter(mayMatter), ...differingSettings(cluster), ...oldFormatNames(cluster)]),
+  ].sort();
   const droppedSettings = names.filter((name) => !onlyForPlans.includes(name));
   const droppedPlanSettings = names.filter((name) => onlyForPlans.includes(name));
   return {
     ...(droppedSettings.length > 0 && { droppedSettings }),
     ...(droppedPlanSettings.length > 0 && { droppedPlanSettings }),
   };
+}
+
+/**
+ * Before 0.11, records and requests have no leader epoch. A follower then truncates to its high watermark, and a
+ * restart can lose acknowledged records (Log.initializeLeaderEpochCache, ReplicaFetcherThread). We do not simulate that.
+ */
+function* oldFormatNames({ brokers, defaultConfigs, topics, topicConfigs }: SavedCluster): Iterable<string> {
+  const ofBrokers = [...brokers.values()].flatMap(({ staticConfigs, dynamicConfigs }) => [
+    staticConfigs,
+    dynamicConfigs,
+  ]);
+  const ofTopics = [...topics.values()].map(({ nonDefaultConfigs }) => nonDefaultConfigs);
+  for (const configs of [defaultConfigs, ...ofBrokers, ...ofTopics, ...topicConfigs.values()]) {
+    for (const [name, value] of configs ?? [])
+      if (/(?:protocol|format)\.version$/.test(name) && /^0\.(?:8|9|10)\b/.test(value)) yield name;
+  }
 }
 
 function* uncopiedNames(view: ClusterView, { brokers, defaultConfigs }: SavedCluster): Iterable<string> {

@@ -5,10 +5,12 @@ import { noLeader } from '../../../sim/model/cluster';
 import { type FactState, type Knowledge, throttledReplicasConfigs } from '../../../sim/model/knowledge';
 import { offsetsTopic } from '../../../sim/model/topicNames';
 import { unseenTargets } from './currentState';
+import { dirCapacitiesOf, sharedDisksOf } from './disks';
 import { showsRelease } from './likelyProfile';
 import { areBrokerConfigsComplete, brokersWithRole, configuredVoters, knownVoters } from './plan';
-import { type Gap, isListedByZooKeeper, type SavedCluster, type SavedDir, type SavedTopic } from './savedCluster';
+import { type Gap, isListedByZooKeeper, type SavedCluster, type SavedTopic } from './savedCluster';
 import { hasAllLogDirs, mayHideTopics, topicListState } from './topicList';
+import { doubtsInSettings } from './unprovedSettings';
 
 /** The nodes of a copy, and what the user has said about them with the options of `init`. */
 export interface CopiedNodes {
@@ -70,6 +72,7 @@ export function knowledgeAbout(cluster: SavedCluster, nodes: CopiedNodes): Knowl
   const topicList = topicListState(cluster, runningIds);
   const usesZooKeeper = !controllerOf(nodes.profile).quorum.brokersUseKraft;
   const dirCapacities = dirCapacitiesOf(cluster);
+  const sharedDisks = sharedDisksOf(cluster, [...dirCapacities.keys()]);
   return {
     facts: {
       wholeSource: readOrMissing(cluster.unreadLines.length === 0 && ![...cluster.gaps.values()].some(isFailure)),
@@ -103,29 +106,10 @@ export function knowledgeAbout(cluster: SavedCluster, nodes: CopiedNodes): Knowl
     ...(topicList === 'assumed' && mayHideTopics(cluster) && { mayHideTopics: true }),
     ...(cluster.staleBrokers.length > 0 && { staleBrokers: cluster.staleBrokers }),
     ...(usesZooKeeper && !cluster.apiVersions && !isListedByZooKeeper(cluster) && { hasUncomparedMetadata: true }),
+    ...doubtsInSettings(cluster),
+    ...(sharedDisks.length > 0 && { sharedDisks }),
     ...(dirCapacities.size > 0 && { dirCapacities: Object.fromEntries(dirCapacities) }),
   };
-}
-
-/** Only for the brokers that have reported the free space of all their working directories. */
-function dirCapacitiesOf({ logDirs, topics }: SavedCluster): ReadonlyMap<number, Record<string, number>> {
-  const capacities = new Map<number, Record<string, number>>();
-  for (const [id, dirs] of logDirs) {
-    const working = dirs.filter(({ hasFailed }) => !hasFailed);
-    if (working.length === 0 || working.some(({ freeBytes }) => freeBytes === undefined)) continue;
-    // A log that is no replica any more stays on the disk, and the copy does not have it.
-    const isReplica = (name: string) => {
-      const at = name.lastIndexOf('-');
-      return topics
-        .get(name.slice(0, at))
-        ?.partitions.get(Number(name.slice(at + 1)))
-        ?.replicas.includes(id);
-    };
-    const capacityOf = ({ freeBytes, sizes }: SavedDir) =>
-      [...sizes].reduce((sum, [name, bytes]) => sum + (isReplica(name) ? bytes : 0), freeBytes!);
-    capacities.set(id, Object.fromEntries(working.map((dir) => [dir.path, capacityOf(dir)])));
-  }
-  return capacities;
 }
 
 /** The values of min.insync.replicas that are in effect on the brokers whose settings are known. */

@@ -36,6 +36,8 @@ export interface SavedTopic {
 
 /** The settings of a broker that answered `kafka-configs`. */
 export interface SavedBroker {
+  /** The host that a running cluster advertises for it. */
+  readonly host?: string;
   readonly dynamicConfigs: Map<string, string>;
   /** Lines of its server.properties; undefined if the output was made without --all, or the broker did not answer. */
   staticConfigs?: Map<string, string>;
@@ -59,6 +61,9 @@ export interface SavedDir {
   readonly sizes: ReadonlyMap<string, number>;
   /** Only a running cluster reports it, since Kafka 3.3. */
   readonly freeBytes?: number | undefined;
+  readonly totalBytes?: number | undefined;
+  /** What running moves between the broker's directories still have to write into this one. */
+  readonly arrivingBytes?: number;
 }
 
 /** The parts of a running cluster that are read separately. Messages print these texts after "Not copied:". */

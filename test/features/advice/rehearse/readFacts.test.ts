@@ -112,7 +112,100 @@ describe('a cordoned directory', () => {
   });
 });
 
+/** Like `withLines`, for one broker. */
+function withLinesOf(text, id, ...lines) {
+  const parts = text.split(/^(?=All configs for broker)/m);
+  return parts
+    .map((part) => (part.startsWith(`All configs for broker ${id} `) ? withLines(part, ...lines) : part))
+    .join('');
+}
+
+test('a safe verdict on a copy says what it is, and one on a simulated cluster does not', async () => {
+  const { rehearse, cluster } = await copyOf(await savedText());
+  expect(await rehearse('lose 1')).toMatch(/^Verdict: safe\nA simulation of what was read .*\nNot checked: load, /);
+  await cluster.ok('kafka-lab init --force --seed 7');
+  expect(await rehearse('restart')).not.toContain('what was read');
+});
+
+describe('what full ISRs do not prove', () => {
+  test.each([
+    ['controller.quorum.bootstrap.servers=a:9093', 'unknown'],
+    ['controller.quorum.bootstrap.servers=a:9093,b:9093', 'safe'],
+    ['controller.quorum.voters=1@a:9093,2@b:9093', 'unknown'],
+  ])('the loss of a controller, with %s on a broker, is %s', async (line, verdict) => {
+    const text = withLinesOf(await savedText('--combined --brokers 3', 'kafka-lab broker add'), 4, line);
+    const { rehearse, cluster } = await copyOf(text);
+    expect(await rehearse('lose 1')).toMatch(new RegExp(`^Verdict: ${verdict}\\n`));
+    expect(await rehearse('lose 4')).toMatch(/^Verdict: safe\n/);
+    expect((await cluster.ok('kafka-lab tolerance a')).includes('may be fenced')).toBe(verdict === 'unknown');
+  });
+
+  test('the port of a broker that leads nothing', async () => {
+    const [text, line] = [await savedText(), 'advertised.listeners=PLAINTEXT://k:29093'];
+    const { rehearse, move } = await copyOf(withLinesOf(text, 2, line));
+    for (const words of ['lose 1', 'restart'])
+      expect(await rehearse(words)).toMatch(/^Verdict: unknown\n- No follower fetches from these brokers.*: 2\n/);
+    expect(await move([2, 3, 1])).toMatch(/^Verdict: unknown/);
+    expect(await rehearse('lose 2')).toMatch(/^Verdict: safe\n/);
+    expect(await (await copyOf(withLinesOf(text, 1, line))).rehearse('restart')).toMatch(/^Verdict: safe\n/);
+  });
+
+  test.each([
+    'ssl.client.auth=required',
+    'authorizer.class.name=a.B',
+    'advertised.listeners=PLAINTEXT://k:9093,SSL://k:1',
+  ])('a follower that differs from the leaders in %s', async (line) => {
+    const { rehearse } = await copyOf(withLinesOf(await savedText(), 2, line));
+    expect(await rehearse('lose 1')).toMatch(new RegExp(`^Verdict: unknown\\n.*: ${line.split('=')[0]}\\n`));
+  });
+
+  test('a format without leader epochs', async () => {
+    const { rehearse } = await copyOf(
+      withLines(await savedText('--profile 2.8-zk'), 'log.message.format.version=0.10.2'),
+    );
+    expect(await rehearse('restart')).toMatch(/^Verdict: unknown\n.*log.message.format.version/);
+  });
+
+  test('a minimum above the replicas, if the release may be older than 3.7', async () => {
+    const create = `kafka-topics ${server} --create --topic b --replica-assignment 4 --config min.insync.replicas=2`;
+    const text = await savedText('--profile 3.9-kraft', create);
+    expect(await (await copyOf(text)).rehearse('lose 1')).toMatch(/^Verdict: safe\n/);
+    const older = text.replaceAll(
+      /^ {2}(?:telemetry\.max\.bytes|unclean\.leader\.election\.interval\.ms|log\.dir\.failure).*\n/gm,
+      '',
+    );
+    expect(await (await copyOf(older, '--profile 3.9-kraft')).rehearse('lose 1')).toMatch(
+      /^Verdict: unknown\n- b-0 has fewer replicas than min.insync.replicas/,
+    );
+  });
+});
+
+test('a plan that names a cordoned broker is never safe', async () => {
+  const text = await savedText('', `kafka-configs ${server} --broker 4 --alter --add-config cordoned.log.dirs=*`);
+  const { move } = await copyOf(text);
+  expect(await move([1, 2, 4])).toMatch(/^Verdict: not safe\n- All log directories of broker 4 are cordoned/);
+  expect(await move([3, 2, 1])).toMatch(/^Verdict: safe\n/);
+});
+
 describe('the free space of a running cluster', () => {
+  test.each([
+    [250, /^Verdict: safe\n/],
+    [150, /^Verdict: unknown\n- Brokers 4, 5 have one host, and may share a disk. The plan needs 200.0 GB/],
+  ])('two brokers on a disk with %i GB', async (free, verdict) => {
+    const text = await savedText('--brokers 5 --broker-config log.dirs=/a/{id}');
+    const { cluster, move } = await copyOf(text.replaceAll('"size":0', `"size":${100 * gigabyte}`));
+    const dirs = [4, 5].map((broker) => ({ broker, path: `/a/${broker}` }));
+    const facts = {
+      dirCapacities: Object.fromEntries(dirs.map(({ broker, path }) => [broker, { [path]: free * gigabyte }])),
+      sharedDisks: [{ dirs, repeatedBytes: free * gigabyte }],
+    };
+    cluster.withSession(({ store, view }) =>
+      store.setMeta('knowledge', JSON.stringify({ ...JSON.parse(view.meta('knowledge')), ...facts })),
+    );
+    expect(await move([1, 2, 4])).toMatch(/^Verdict: safe\n/);
+    expect(await move([1, 4, 5])).toMatch(verdict);
+  });
+
   /** a-0 has 100 GB. Broker 4 has two directories with this much room, in GB. */
   async function copyWithRoom(first, second) {
     const text = await savedText('--broker-config log.dirs=/a/{id},/b/{id}');
@@ -151,7 +244,9 @@ test('a plan is not safe if its preferred leader refuses writes', async () => {
 
 test("with ZooKeeper, saved text names what one broker's answer cannot show", async () => {
   const { rehearse } = await copyOf(await savedText('--profile 2.8-zk'));
-  expect(await rehearse('lose 1')).toMatch(/^Verdict: safe\nNot checked: whether the broker that answered had old/);
+  expect(await rehearse('lose 1')).toMatch(
+    /^Verdict: safe\n.*\n.*\nNot checked: whether the broker that answered had old/,
+  );
 });
 
 test('a listing of ZooKeeper shows no running broker', async () => {

@@ -11,6 +11,7 @@ import { isCutBy } from '../../../../sim/model/links';
 import { isBroker } from '../../../../sim/model/liveness';
 import type { ClusterView } from '../../../../sim/model/turn';
 import { fewControllersText, gapTexts } from '../../../../sim/story/knowledgeText';
+import { settingUnknowns } from '../../rehearse/settingDoubts';
 import { type FailureKind, type Goal, isRackKind } from '../terms';
 import type { Places } from './places';
 
@@ -66,6 +67,7 @@ function* doubtsAboutCopy(view: ClusterView, knowledge: Knowledge, isAboutAllTop
     ...gapTexts({ ...knowledge, facts: Object.fromEntries(kinds.map((kind) => [kind, knowledge.facts[kind]])) }),
   ];
   for (const text of textsAbout(isAboutAllTopics ? [...decidingFacts, 'topics'] : decidingFacts)) yield { text };
+  for (const { text } of settingUnknowns(view, { mayStop: () => true, mayLead: () => true })) yield { text };
   if (knowledge.facts.racks === 'missing')
     yield { text: ['The copy lacks the racks of some brokers.'], affects: (kind) => isRackKind(kind), isQuiet: true };
   if (isElrEnabled(view) && !knowledge.hasReadFeatures)

@@ -35,6 +35,8 @@ export interface Subject {
   readonly needsRepair: boolean;
   readonly controllersText: Phrase;
   readonly doubts: readonly Doubt[];
+  /** It is a copy of a real cluster. */
+  readonly isCopy?: boolean;
   readonly notes: readonly Phrase[];
 }
 
@@ -110,6 +112,7 @@ export function readSubject(view: ClusterView, name: string | undefined, options
     blueprint: { brokerIds, combinedIds, separateIds, hasRacks, racksById, sets },
     needsRepair: hasTrouble || condition.hasClusterTrouble || !brokerIds.every((id) => condition.reader.isServing(id)),
     controllersText: places.votersText,
+    isCopy,
     doubts: [...doubts, ...dependencies.flatMap((each) => each.doubts ?? [])],
     notes: [...notes, ...dependencies.flatMap((each) => each.notes ?? [])],
   };

@@ -58,12 +58,12 @@ async function readLogDirs(connection: ReadOnlyConnection, cluster: SavedCluster
   // Before version 3 the response has no error code. A broker that denies the request returns an empty list.
   const error = errorCode === 'NONE' && results.length === 0 ? 'CLUSTER_AUTHORIZATION_FAILED' : errorCode;
   if (!isOkElseRecordGap(cluster, error, 'log sizes of brokers', String(id))) return;
-  const dirs = results.map(({ errorCode, logDir, topics, usableBytes = -1 }): SavedDir => {
-    const sizes = new Map<string, number>();
+  const currentSizes = new Map(results.flatMap(({ topics }) => [...sizesIn(topics, 'current')]));
+  const dirs = results.map(({ errorCode, logDir, topics, totalBytes, usableBytes = -1 }): SavedDir => {
+    let arrivingBytes = 0;
+    for (const [name, bytes] of sizesIn(topics, 'future'))
+      arrivingBytes += Math.max(0, (currentSizes.get(name) ?? 0) - bytes);
     for (const { name, partitions } of topics) {
-      // `isFutureKey` marks the unfinished copy of a log that is being moved to this directory.
-      for (const { partitionIndex, partitionSize, isFutureKey } of partitions)
-        if (!isFutureKey) sizes.set(`${name}-${partitionIndex}`, partitionSize);
       // The broker has logs of a topic that Metadata did not list. So this whole topic is missing in the copy.
       if (partitions.length > 0 && !cluster.topics.has(name))
         recordGap(
@@ -79,11 +79,26 @@ async function readLogDirs(connection: ReadOnlyConnection, cluster: SavedCluster
     return {
       path: logDir,
       hasFailed: errorCode !== 'NONE',
-      sizes,
+      sizes: sizesIn(topics, 'current'),
+      totalBytes,
+      arrivingBytes,
       freeBytes: usableBytes < 0 ? undefined : usableBytes,
     };
   });
   cluster.logDirs.set(id, dirs);
+}
+
+/** Bytes by partition. A future log is the unfinished copy of one that is being moved to this directory. */
+function sizesIn(
+  topics: Response<'DescribeLogDirs'>['results'][number]['topics'],
+  kind: 'current' | 'future',
+): ReadonlyMap<string, number> {
+  const sizes = new Map<string, number>();
+  for (const { name, partitions } of topics) {
+    for (const { partitionIndex, partitionSize, isFutureKey } of partitions)
+      if (kind === (isFutureKey ? 'future' : 'current')) sizes.set(`${name}-${partitionIndex}`, partitionSize);
+  }
+  return sizes;
 }
 
 /** A broker lists only the groups that it coordinates, so no FindCoordinator is needed. */

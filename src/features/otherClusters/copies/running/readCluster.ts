@@ -29,8 +29,8 @@ export async function askForMetadata(connection: ReadOnlyConnection): Promise<Me
 }
 
 export function addMetadata(cluster: SavedCluster, { metadata, versions, usesZooKeeper }: MetadataAnswer): void {
-  for (const { nodeId, rack } of metadata.brokers) {
-    cluster.brokers.set(nodeId, { dynamicConfigs: new Map() });
+  for (const { nodeId, host, rack } of metadata.brokers) {
+    cluster.brokers.set(nodeId, { host, dynamicConfigs: new Map() });
     cluster.racks.set(nodeId, rack ?? null);
   }
   for (const { errorCode, name, topicId, partitions } of metadata.topics) {
