@@ -11,13 +11,13 @@ import { isBroker, servingBrokerIds } from '../../../sim/model/liveness';
 import type { ClusterView } from '../../../sim/model/turn';
 import { changeNodes, leadsPartitions, waitForCatchUp, waitForShutdown } from '../../../sim/operations/nodes';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
+import { settingUnknowns } from '../../common/command/cluster/copyDoubts';
 import { CliRefusal } from '../../common/command/context';
 import { lastJoinMs } from './joinTimes';
 import { safeOrder, shrunkPartitions } from './order';
 import { type Outage, OutageTracker } from './outages';
 import { worstFirst } from './ranking';
 import { brokerRisks, catchUpRisks, outageRisks, reassignmentRisks, surveyPartitions } from './risks';
-import { settingUnknowns } from './settingDoubts';
 import { TestWrites } from './testWrites';
 import {
   followersOn,

@@ -10,6 +10,7 @@ import {
   earlierReleaseText,
   unreadFactText,
 } from '../../../sim/story/knowledgeText';
+import { uncheckedOnCopyText } from '../../common/command/cluster/copyDoubts';
 import type { Canvas } from '../../common/command/printing/canvas';
 import { wrapText } from './layout';
 
@@ -171,11 +172,6 @@ export function judgementData({ verdict, risks, unknowns, unchecked = [] }: Judg
 
 const oldMetadataText: Phrase = [
   'Not checked: whether the broker that answered had old metadata. A copy of the running cluster checks this.',
-];
-
-/** What no verdict on a real cluster covers. */
-export const uncheckedOnCopyText: Phrase = [
-  'Not checked: load, network, hardware, logins, clients, changes since the copy.',
 ];
 
 const scopeTexts: readonly Phrase[] = [

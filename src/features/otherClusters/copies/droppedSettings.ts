@@ -56,7 +56,7 @@ export function droppedSettingsOf(
 
 /**
  * Before 0.11, records and requests have no leader epoch. A follower then truncates to its high watermark, and a
- * restart can lose acknowledged records (Log.initializeLeaderEpochCache, ReplicaFetcherThread). We do not simulate that.
+ * restart can lose acknowledged records (Log.initializeLeaderEpochCache, ReplicaFetcherThread).
  */
 function* oldFormatNames({ brokers, defaultConfigs, topics, topicConfigs }: SavedCluster): Iterable<string> {
   const ofBrokers = [...brokers.values()].flatMap(({ staticConfigs, dynamicConfigs }) => [

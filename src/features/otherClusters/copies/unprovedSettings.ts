@@ -9,7 +9,7 @@ import type { SavedCluster } from './savedCluster';
 
 type Properties = Readonly<Record<string, string>>;
 
-/** A broker that leads nothing gets no fetch and no write. These settings work for it only if they equal the others'. */
+/** A broker that leads nothing gets no fetch and no write. So only a leader's values of these are proved. */
 const sharedSettings: readonly string[] = [
   ...['inter.broker.listener.name', 'security.inter.broker.protocol', 'max.connections.per.ip.overrides'],
   ...['sasl.enabled.mechanisms', 'sasl.mechanism.inter.broker.protocol', 'ssl.client.auth'],

@@ -11,7 +11,7 @@ import { isCutBy } from '../../../../sim/model/links';
 import { isBroker } from '../../../../sim/model/liveness';
 import type { ClusterView } from '../../../../sim/model/turn';
 import { fewControllersText, gapTexts } from '../../../../sim/story/knowledgeText';
-import { settingUnknowns } from '../../rehearse/settingDoubts';
+import { settingUnknowns } from '../../../common/command/cluster/copyDoubts';
 import { type FailureKind, type Goal, isRackKind } from '../terms';
 import type { Places } from './places';
 

@@ -1,11 +1,22 @@
-import { partitionText } from '../../../base/protocol/topicPartition';
-import type { Phrase } from '../../../base/text/phrase';
-import { minInsyncReplicas } from '../../../sim/model/effectiveConfig';
-import { knowledgeOf } from '../../../sim/model/knowledge';
-import { isController } from '../../../sim/model/liveness';
-import type { ClusterView } from '../../../sim/model/turn';
-import { fewControllersText } from '../../../sim/story/knowledgeText';
-import type { Unknown } from './verdict';
+import { partitionText } from '../../../../base/protocol/topicPartition';
+import type { Phrase } from '../../../../base/text/phrase';
+import { minInsyncReplicas } from '../../../../sim/model/effectiveConfig';
+import { knowledgeOf } from '../../../../sim/model/knowledge';
+import { isController } from '../../../../sim/model/liveness';
+import type { ClusterView } from '../../../../sim/model/turn';
+import { fewControllersText } from '../../../../sim/story/knowledgeText';
+
+/** What no verdict on a real cluster covers. */
+export const uncheckedOnCopyText: Phrase = [
+  'Not checked: load, network, hardware, logins, clients, changes since the copy.',
+];
+
+export interface SettingUnknown {
+  readonly fact: 'controllerAddresses' | 'brokerAddresses' | 'release';
+  readonly text: Phrase;
+  /** No command could end the doubt. */
+  readonly commands: readonly [];
+}
 
 /** The brokers that an action concerns. */
 export interface Concerned {
@@ -16,10 +27,10 @@ export interface Concerned {
 }
 
 /** What the settings of a real cluster leave in doubt, and the simulation of its copy cannot show. */
-export function settingUnknowns(view: ClusterView, { mayStop, mayLead }: Concerned): readonly Unknown[] {
+export function settingUnknowns(view: ClusterView, { mayStop, mayLead }: Concerned): readonly SettingUnknown[] {
   const { fewControllers = [], unprovedAddresses = [], mayLackMinIsrCap } = knowledgeOf(view) ?? {};
-  const unknowns: Unknown[] = [];
-  const add = (fact: Unknown['fact'], text: Phrase) => unknowns.push({ fact, text, commands: [] });
+  const unknowns: SettingUnknown[] = [];
+  const add = (fact: SettingUnknown['fact'], text: Phrase) => unknowns.push({ fact, text, commands: [] });
   if (fewControllers.length > 0 && view.nodes().some((node) => isController(node) && mayStop(node.id)))
     add('controllerAddresses', fewControllersText(fewControllers));
   const unproved = unprovedAddresses.filter(mayLead);
