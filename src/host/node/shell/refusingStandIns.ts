@@ -6,9 +6,10 @@ import { shellQuote } from '../../../base/text/shell';
 import { notFoundExitCode } from '../../process/exitCodes';
 import { dockerFolderMark } from './dockerGuard';
 
-// A script under test passes its checks on the simulation, and skips its waits. So it must not reach real servers.
+// A script under test passes its checks on the simulation, and skips its waits. So it must not reach real servers
+// or containers. A simulated `docker` comes earlier on the PATH.
 
-const refusedNames = ['ssh', 'sudo', 'systemctl', 'kubectl'];
+const refusedNames = ['ssh', 'sudo', 'systemctl', 'kubectl', 'docker', 'docker-compose'];
 
 /** It lists the real programs that a script may start, with commas or spaces between them. */
 const allowVariable = 'KAFKA_LAB_ALLOW';

@@ -70,7 +70,8 @@ test('docker is simulated from the moment at which the cluster has a compose fil
     'services:\n  k:\n    image: apache/kafka:4.3.1\n    container_name: k\n',
   );
   useMockDocker();
-  expect(await sh(cluster, 'docker ps')).toBe('mock\n');
+  expect(await sh(cluster, 'docker ps 2>&1 || true')).toMatch(/^kafka-lab: docker is refused.*ALLOW=docker\n$/);
+  expect(await sh(cluster, 'KAFKA_LAB_ALLOW=docker docker ps')).toBe('mock\n');
   await sh(cluster, 'kafka-lab init --force --compose compose.yaml; docker exec k sh -c "echo a > /tmp/a"', folder);
   expect((await cluster.run('docker exec k cat /tmp/a')).stdout).toBe('a\n');
   await cluster.run('kafka-lab init --force');
