@@ -37,6 +37,10 @@ export const hasOpenSsl3 = /^OpenSSL (?![01]\.)/.test(versionOf('openssl', 'vers
 /** With these options of `unshare`, a program has no network and sees no other process. */
 export const namespaceOptions: readonly string[] = ['-rnpf', '--kill-child', '--mount-proc'];
 
+/** Whether a test can give a script such namespaces, in which it finds `ip` and `pgrep`. */
+export const canHideProcesses = (): boolean =>
+  spawnSync('unshare', [...namespaceOptions, 'sh', '-c', 'ip link set lo up && pgrep sh']).status === 0;
+
 /** Whether strace is installed, and the system lets a user trace programs and create namespaces. */
 export const canTrace = (): boolean => spawnSync('unshare', [...namespaceOptions, 'strace', 'true']).status === 0;
 

@@ -654,7 +654,7 @@ test("only replaceUserFile replaces a user's file", () => {
     ...below('features/course/drills', 'playing/runningDrill scoring/replay scoring/results'),
     ...below('features/course/labs', 'attempt/damagedFiles attempt/labFolder operator/savedFiles commands/handIn'),
     ...below('features/course/labs', 'handIns/bestAttempt handIns/learnerId real/kafkaHome running/sandbox'),
-    ...below('features/operations', 'docker/copy servers/brokerLogs servers/hastyRestart'),
+    ...below('features/operations', 'docker/copy servers/brokerLogs servers/pendingServers servers/serverProcess'),
     ...below('features/common/command', 'cluster/lossTrial cluster/markedDirs'),
     ...below('features/waysIn', 'serve/servedPorts'),
     ...below('site', 'paste/tryCopy'),

@@ -1,4 +1,4 @@
-// With a script clock, one command of a script works at a time. Our own shell and a real one choose the next in the
+// With a simulated clock, one command of a script works at a time. Our own shell and a real one choose the next in the
 // same way: by its readiness, and then by its place in the script. The clock moves only if no command is ready.
 
 /**

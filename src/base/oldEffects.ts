@@ -175,7 +175,7 @@ export const oldEffects = {
   decisionsOvertakeFaults: '1.13.0',
   /** A throttled follower waits for its quota before it joins the ISR, although all that it lacked has been deleted. */
   followerWaitsForDeletedRecords: '1.13.0',
-  /** For a check, a dead leader counts until its session expires, and a replica that a move adds is under-replicated. */
+  /** For a check, a dead leader counts until its session expires, and an adding replica is under-replicated. */
   checksMisjudgeHealth: '2.0.0',
   /** A broker finds the active controller, whichever controllers its settings name. */
   brokerFindsAnyController: '2.0.0',

@@ -9,8 +9,8 @@ import { formatOption, invalidValue } from './arguments';
 import { example } from './help';
 
 const modeDescriptions = {
-  manual: 'stop the clock; it then moves only when a command moves it',
-  script: 'like manual, but sleep in a script moves it, and date shows it. A plain shell needs env --clock',
+  manual: 'use the simulated clock, which moves only when something waits',
+  script: 'the same as manual',
   live: 'let the clock follow the wall clock',
 } as const;
 
@@ -23,7 +23,7 @@ export function addClockCommand(program: Command, context: CliContext): void {
   clock
     .command('show')
     .purpose('reads')
-    .description('show the time, and whether the clock is live, manual or script')
+    .description('show the time, and whether the clock is live or simulated')
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab clock show'))
     .action((options: FormatOption) => showClock(context, options));

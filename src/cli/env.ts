@@ -29,7 +29,7 @@ export function addEnvCommand(program: Command, context: CliContext): void {
       ),
     )
     .addOption(
-      new Option('--clock', 'for a test script: sleep, date and timeout also use a script clock').conflicts('bin'),
+      new Option('--clock', 'for a test script: sleep, date and timeout also use a simulated clock').conflicts('bin'),
     )
     .addOption(new Option('--clock-for <pid>').argParser(wholeNumber(1)).hideHelp())
     .addHelpText('after', example(...(usesScripts() ? windowsExamples : unixExamples)))

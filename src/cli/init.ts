@@ -57,20 +57,16 @@ export function addInitCommand(program: Command, context: CliContext): void {
     )
     .option('--combined', 'KRaft: every broker is also a controller (process.roles=broker,controller)')
     .option('--dynamic-quorum', 'KRaft: you can add and remove voters (kraft.version 1, KIP-853)')
-    .option(
-      '--seed <n>',
-      'make the output repeatable; the clock is then a script clock, and starts at a fixed time',
-      seedNumber,
-    )
+    .option('--seed <n>', 'fix the random choices, such as ids and the placement of replicas', seedNumber)
     .addOption(
       new Option(
         '--clock <mode>',
-        'live follows the wall clock; manual moves only when a command moves it; script also moves with sleep',
+        'live is real time; manual and script are simulated. Default: live, unless kafka-lab runs the script',
       ).choices(clockModes),
     )
     .option(
       '--time-zone <zone>',
-      'time zone of the output, such as Asia/Seoul; default: UTC with --seed, else your own',
+      'time zone of the output, such as Asia/Seoul; default: UTC with a simulated clock, else your own',
       timeZone,
     )
     .option('--host-name <name...>', 'further names for this computer, as in /etc/hosts', hostNames)
@@ -107,12 +103,13 @@ export function addInitCommand(program: Command, context: CliContext): void {
       'after',
       example(
         'kafka-lab init',
+        'kafka-lab init --clock manual',
         'kafka-lab init --profile 2.8-zk --brokers 5',
         'kafka-lab init --profile 3.9-zk --empty',
         'kafka-lab init --kafka-home',
         'kafka-lab init --kafka-home confluent --host-name node1',
         'kafka-lab init --compose docker-compose.yml',
-        'kafka-lab init --seed 7 --broker-config broker.rack=rack-{id} --broker-config min.insync.replicas=2',
+        'kafka-lab init --broker-config broker.rack=rack-{id} --broker-config min.insync.replicas=2',
         'kafka-lab init --like topics.txt groups.txt --anonymous',
       ),
     )

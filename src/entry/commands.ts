@@ -1,7 +1,6 @@
 import { storedWords } from '../base/secrets/storedWords';
 import type { Message } from '../base/text/phrase';
 import { ColourCodes } from '../base/text/visible';
-import { unlessFailed } from '../base/unlessFailed';
 import { printNoticeForNodes } from '../features/advice/explain/hints/notices';
 import { activityIn, currentActivity } from '../features/common/activity/current';
 import { useOwnReader } from '../features/common/command/arguments/readCall';
@@ -19,8 +18,10 @@ import { ownRows, printOwnMessage } from '../features/common/command/printing/ow
 import { reportFailure, reportLostOutput } from '../features/common/command/reportFailure';
 import { bashScriptAround } from '../features/common/command/scripts/bashScript';
 import { runInTurn } from '../features/common/command/scripts/inTurn';
+import { pauseWithNotice } from '../features/common/command/scripts/realWaits';
 import { runInTimeLimit } from '../features/common/command/scripts/timeLimit';
 import type { DockerContext } from '../features/operations/docker/call';
+import { followPendingServers, hasPendingServers } from '../features/operations/servers/pendingServers';
 import { waitForServedPorts } from '../features/waysIn/serve/servedPorts';
 import { currentHost, fileSystem } from '../host/host';
 import type { CommandState } from '../host/interfaces/processes';
@@ -29,6 +30,7 @@ import type { Pager } from '../host/interfaces/terminal';
 import { currentCommand, innerCommandState, runWithState } from '../host/process/commandState';
 import { clusterKindCommand, dockerNames } from '../host/process/dockerNames';
 import { mayChangeClockMode, scriptClockCommand } from '../host/process/scriptClock';
+import { serverProcessCommand } from '../host/process/serverProcess';
 import { capturingStreams, type Streams } from '../host/terminal/streams';
 import { toolNames } from '../kafka/tools/registry';
 import { addStepRun, outcomeOfRun } from '../storage/files/stepRuns';
@@ -188,6 +190,8 @@ async function runNamedCommand(name: string, argv: readonly string[], streams: S
   const words = [isTool ? name : 'kafka-lab', ...argv];
   // A migration outside of any command, such as one for the picture, is not this command's.
   const keptEarlier = currentCommand().keptOldFile;
+  // Most commands never wait, and start faster without this code.
+  let pauseForWait: CommandState['pauseForWait'];
   // A prompt runs many commands with one state.
   Object.assign(currentCommand(), {
     chosenLanguage: undefined,
@@ -195,6 +199,10 @@ async function runNamedCommand(name: string, argv: readonly string[], streams: S
     hasLoggedError: false,
     hasPrintedRecord: false,
     isSignalled: false,
+    pauseForWait: (ms: number, isWoken: () => boolean) => {
+      pauseForWait ??= pauseWithNotice(streams);
+      return pauseForWait(ms, isWoken);
+    },
     warn: (message: Message) => printOwnMessage(streams, terminalTranslator(streams)(message)),
   });
   try {
@@ -205,6 +213,10 @@ async function runNamedCommand(name: string, argv: readonly string[], streams: S
     if (!isTool && argv[0] === scriptClockCommand) {
       const { runClockProgram } = await import('../features/operations/clock/scriptClock');
       return await runClockProgram(argv.slice(1), streams, (own) => runNamedCommand(name, own, streams));
+    }
+    if (!isTool && argv[0] === serverProcessCommand) {
+      const { runServerProcess } = await import('../features/operations/servers/serverProcess');
+      return await runServerProcess(await cliContext(argv.slice(1), streams, words));
     }
     if (currentActivity().recordsMoves) {
       if (isTool) streams = { ...streams, hidesHints: true };
@@ -228,15 +240,18 @@ async function runNamedCommand(name: string, argv: readonly string[], streams: S
   } finally {
     const hasUsedCluster = openSessions().length > 0;
     closeSessions();
-    if (hasUsedCluster) unlessFailed(letServeFollow);
+    if (hasUsedCluster) await letServersFollow(() => cliContext(argv, streams, words)).catch(() => undefined);
     if (!isTool && mayChangeClockMode.test(argv[0] ?? '')) bashScriptAround()?.forgetClockMode();
     if (![undefined, keptEarlier].includes(currentCommand().keptOldFile)) reportOldFile(streams);
   }
 }
 
-function letServeFollow(): void {
+/** The next line of a script may look at a server's port, process or log file. */
+async function letServersFollow(openContext: () => Promise<CliContext>): Promise<void> {
   const { path } = currentPaths;
-  if (fileSystem().exists(foregroundFolderOf(path))) waitForServedPorts(path);
+  if (!fileSystem().exists(foregroundFolderOf(path))) return;
+  waitForServedPorts(path);
+  if (hasPendingServers(path)) followPendingServers(await openContext());
 }
 
 function noteRunInLab(words: readonly string[], exitCode: number): void {

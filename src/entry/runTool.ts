@@ -7,7 +7,6 @@ import { printHintLine } from '../features/common/command/hints/hint';
 import { readRecorder } from '../features/common/command/hints/lastRead';
 import { terminalTranslator } from '../features/common/command/language';
 import { LabOutput } from '../features/common/command/printing/labOutput';
-import { staleAnswerRefusal } from '../features/common/command/scripts/realSleep';
 import { reachableCluster } from '../features/common/command/toolRuns/commandEnvironment';
 import { toolInput } from '../features/common/command/toolRuns/toolInput';
 import { toolWaits } from '../features/common/command/toolRuns/toolWaits';
@@ -61,11 +60,6 @@ export async function runTool(
   if (!tool || missingReason !== undefined) {
     output.printMessage(translate(missingReason ?? `${name} is not simulated`));
     watcher?.noteLine(2, english(missingReason ?? ''));
-    return 1;
-  }
-  const refusal = session.hidesOverdueFailure && staleAnswerRefusal(streams);
-  if (refusal) {
-    output.printMessage(translate(refusal));
     return 1;
   }
   // If the real release has no script for this tool, the hint shows the call with kafka-run-class.

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { server, User } from '../features/course/share/user';
 
 test.each([
-  ['seed', 'init --seed 7'],
+  ['seed', 'init --clock manual'],
   ['sleep', 'env --clock'],
   ['KAFKA_LAB_HOME', 'cluster.db'],
   ['two', 'two folders'],

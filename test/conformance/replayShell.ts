@@ -49,7 +49,7 @@ export class ReplayShell {
   constructor({ answer = answerCall, usesScriptClock = false } = {}) {
     const tools = new Map(['kafka-lab', ...toolNames].map((name) => [name, { readsInput: readers.includes(name) }]));
     const shell = hasGnuShell ? currentHost().shell : portableShell();
-    const clock = usesScriptClock ? shellClocks.lab : undefined;
+    const clock = usesScriptClock ? shellClocks.test : undefined;
     this.shell = shell.startForLab(this.folder, tools, answer, this.createBinFolder(), commandTimeoutMs, clock);
   }
 

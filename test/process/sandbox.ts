@@ -49,6 +49,14 @@ export function canMountDisks(): boolean {
   return mounted;
 }
 
+function answerOf(child: ChildProcess): Promise<Answer> {
+  let stdout = '';
+  let stderr = '';
+  child.stdout!.setEncoding('utf8').on('data', (text: string) => (stdout += text));
+  child.stderr!.setEncoding('utf8').on('data', (text: string) => (stderr += text));
+  return new Promise((done) => child.on('close', (exitCode) => done({ stdout, stderr, exitCode })));
+}
+
 /**
  * A temporary folder with links to the tools, and with a KAFKA_LAB_HOME for one cluster. `shell`, `onTerminal` and
  * `start` use a new process for each command. The other methods that run commands reuse one process.
@@ -115,6 +123,17 @@ export class Sandbox {
       maxBuffer: 1 << 29,
     });
     return mustBeChecked(line, { stdout, stderr, exitCode: status });
+  }
+
+  /** Like `shell`, but other tests can run meanwhile. */
+  startShell(line: string, environment: Readonly<Record<string, string>> = {}): Promise<Answer> {
+    this.linkTools(line);
+    const child = spawn('bash', ['--norc', '-c', line], {
+      cwd: this.folder,
+      env: this.environment({ PATH: `${this.links}:${process.env.PATH}`, ...environment }),
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
+    return answerOf(child);
   }
 
   /**
@@ -184,14 +203,7 @@ export class Sandbox {
     // A killed process does not read its input any more.
     child.stdin.on('error', () => undefined);
     if (input !== null) child.stdin.end(input);
-    let stdout = '';
-    let stderr = '';
-    child.stdout.setEncoding('utf8').on('data', (text: string) => (stdout += text));
-    child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text));
-    return {
-      child,
-      answer: new Promise((done) => child.on('close', (exitCode) => done({ stdout, stderr, exitCode }))),
-    };
+    return { child, answer: answerOf(child) };
   }
 
   /**

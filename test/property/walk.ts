@@ -12,7 +12,7 @@ import type { Turn } from '../../src/sim/model/turn';
 import { RefusedOperation } from '../../src/sim/operations/operation';
 import { changeZooKeeper } from '../../src/sim/operations/zooKeeper';
 import { createCluster } from '../../src/storage/files/createCluster';
-import { seededStartMs } from '../../src/storage/sessions/clock';
+import { simulatedStartMs } from '../../src/storage/sessions/clock';
 import { ClusterSession } from '../../src/storage/sessions/clusterSession';
 import { openStore } from '../../src/storage/store/sqliteStore';
 import { ask } from '../ask';
@@ -142,7 +142,7 @@ export function withCluster<T>(
       combined: false,
       seed: BigInt(cluster.seed),
       clock: 'manual',
-      startMs: seededStartMs,
+      startMs: simulatedStartMs,
       brokerConfigs: {},
       words: ['test'],
     },

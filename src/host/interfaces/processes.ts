@@ -28,8 +28,8 @@ export interface CommandState {
   readonly forgetInterrupt?: (() => void) | undefined;
   /** Set for a tool of our own shell. The result is undefined if its `sleep` takes real time. */
   readonly script?: (() => ScriptWaits | undefined) | undefined;
-  /** The script that runs the command. The result is undefined for a typed command, or for another caller. */
-  readonly callingScript?: (() => CallingScript | undefined) | undefined;
+  /** A command behind `&` or `timeout` counts as part of a script. Undefined if kafka-lab itself runs the command. */
+  readonly caller?: (() => Caller) | undefined;
   /** The command moves the clock for a `sleep`, which has already waited for the other jobs. */
   readonly isSleepOfScript?: boolean | undefined;
   /** The command has its turn in a real shell, so the commands inside it need none. */
@@ -52,6 +52,8 @@ export interface CommandState {
   keptOldFile?: string | undefined;
   /** Prints a message of kafka-lab on the command's standard error. */
   warn?: ((message: Message) => void) | undefined;
+  /** Shows the output so far, and sleeps like `sleep`. Waits on a live clock use it. */
+  pauseForWait?: ((ms: number, isWoken: () => boolean) => Promise<number | undefined>) | undefined;
   /** The exception with which a tool of Kafka has ended. */
   toolFailure?: JavaException | undefined;
   /** A tool may end with 0 although its client has logged an error, or although it has read nothing. */
@@ -66,11 +68,7 @@ export interface CommandState {
   readonly sleep: (ms: number, shouldWake?: () => boolean) => Promise<number | undefined>;
 }
 
-export interface CallingScript {
-  /** It differs for each run of a script. For a real shell, it is the `identity` of its process. */
-  readonly identity: string;
-  readonly text: string;
-}
+export type Caller = 'person' | 'script';
 
 /** Lets a tool wait like a `sleep` of its script, so that it does not move the clock past the script's other parts. */
 export interface ScriptWaits {
@@ -82,7 +80,7 @@ export interface ScriptWaits {
   readonly sleep: (ms: number, shouldWake?: () => boolean, ignoresSignals?: boolean) => Promise<number | undefined>;
   /** The other parts need not wait for the tool until its next call. */
   end?(): void;
-  /** Only with a script clock. */
+  /** Only with a simulated clock. */
   readonly turns?: ScriptTurns | undefined;
 }
 
@@ -106,7 +104,9 @@ export interface ScriptTurns {
 
 /** A script in a real bash whose `sleep` and `date` are ours. */
 export interface BashScript {
-  /** The next `sleep` or `date` must ask again whether the cluster has a script clock. */
+  /** The script is over when this process has ended. */
+  readonly ownerId: number;
+  /** The next `sleep` or `date` must ask again whether the cluster has a simulated clock. */
   forgetClockMode(): void;
   /** @param nowMs reads the cluster's time */
   newSleeper(nowMs: () => number, noteRealTime: (cause: RealTimeCause) => void): BashSleeper;
@@ -180,8 +180,6 @@ export interface Processes {
   handleSignals(): Promise<void>;
   /** Runs `cleanUp` before a signal such as Ctrl-C ends the process. Returns a function that cancels this. */
   beforeSignalEnd(cleanUp: () => void): () => Promise<void>;
-  /** Whether a shell has made this process a job, as it does for a typed command. Undefined if that is unknown. */
-  isOwnJob?(): boolean | undefined;
   /** The script that has given a command this PATH. */
   scriptOnPath?(path: string): BashScript | undefined;
   /** Undefined if no other process is starting a server. Otherwise it resolves when all these starts are over. */
@@ -255,6 +253,11 @@ export interface Programs {
    * @returns a function that cancels the command
    */
   onSuddenEnd(entryPoint: string, argv: readonly string[]): () => void;
+  /**
+   * Starts a command of kafka-lab that outlives this process, and belongs to no script. Returns whether it was started.
+   * @param entryPoint the path of bin/kafka-lab.cjs
+   */
+  startDetached?: ((entryPoint: string, argv: readonly string[], variables: Environment) => boolean) | undefined;
   /** Starts the background process that answers a shell's Tab key, unless it runs. Errors are ignored. */
   ensureCompanion(shell: string, program: readonly string[], line: string): void;
   /** Works as that background process until it is no longer needed. */

@@ -131,7 +131,9 @@ export interface ShellClock {
   /** Differs for each new file of a cluster, so that its random numbers begin again. For a shell that outlives it. */
   readonly fileId?: number;
   readonly isLive?: boolean;
-  /** The shell follows a script clock, so its commands work one at a time. */
+  /** The time until the nodes that kafka-server-stop has signalled have ended. */
+  readonly stoppingMs?: number;
+  /** The shell follows a simulated clock, so its commands work one at a time. */
   readonly takesTurns?: boolean;
   /** A `sleep` that moves the clock still takes up to this real time, so that a user can follow a loop. */
   readonly realWaitMs?: number;

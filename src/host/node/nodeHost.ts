@@ -7,11 +7,11 @@ import type { Host } from '../host';
 import type { Databases } from '../interfaces/databases';
 import type { CommandState, Processes, User } from '../interfaces/processes';
 import type { Shell } from '../interfaces/shell';
+import { callerOf } from './caller';
 import { ensureCompanion, runCompanion } from './companion';
 import { nodeAlgorithms } from './nodeAlgorithms';
 import { nodeFiles } from './nodeFiles';
-import { isOwnJob } from './processList';
-import { captureProgram, onSuddenEnd, runProgram } from './programs';
+import { captureProgram, onSuddenEnd, runProgram, startDetached } from './programs';
 import {
   forgetProcessStates,
   isRunning,
@@ -20,7 +20,6 @@ import {
   processNamespace,
   sleepSync,
 } from './runningProcess';
-import { scriptCalling } from './shell/callingScript';
 import { scriptOnPath } from './shell/clockPrograms';
 import { LabBash } from './shell/labBash';
 import { programSupport } from './shell/programSupport';
@@ -65,6 +64,8 @@ export function nodeHost(packageFolder: string): Host {
         run: runProgram,
         capture: captureProgram,
         onSuddenEnd: isWindows ? onSuddenEndOnWindows : onSuddenEnd,
+        // Windows cannot delete a folder that such a process uses.
+        startDetached: isWindows ? undefined : startDetached,
         ensureCompanion,
         runCompanion,
       };
@@ -112,7 +113,7 @@ const ownCommand: CommandState = {
     return isWindows ? windowsIdentity() : processIdentity(process.pid);
   },
   ownsProcess: true,
-  callingScript: () => scriptCalling(process.pid),
+  caller: () => callerOf(process.pid, process.env),
   sleep: (ms, shouldWake) => sleepUntilSignal(ms, shouldWake),
   forgetInterrupt: () => forgetInterrupt(),
 };
@@ -141,7 +142,6 @@ const processes: Processes = {
       if (isWindows) closeAllConnections();
       cleanUp();
     }),
-  isOwnJob: () => isOwnJob(),
   scriptOnPath: (path) => scriptOnPath(path),
   startingServers: () => (isWindows ? undefined : startingServers()),
   programSupport: () => programSupport,

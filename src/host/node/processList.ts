@@ -89,10 +89,12 @@ function showsChannelOf(id: number): boolean {
   return showsOwn && succeeds(() => readlinkSync(`/proc/${id}/cwd`));
 }
 
+/** The fields of a file `stat` follow the program's name, which may contain anything. */
+const fieldsOf = (text: string): readonly string[] => text.slice(text.lastIndexOf(')') + 2).split(' ', 20);
+
 function processAt(path: string): ListedProcess | undefined {
   const text = readProc(`${path}/stat`);
-  // The fields follow the program's name, which may contain anything.
-  const fields = text.slice(text.lastIndexOf(')') + 2).split(' ', 20);
+  const fields = fieldsOf(text);
   const [state, parentId, , session] = fields;
   if (!state) return undefined;
   return {
@@ -105,16 +107,24 @@ function processAt(path: string): ListedProcess | undefined {
   };
 }
 
-/** An interactive shell gives each typed command a process group, but a script keeps its commands in its own. */
-export function isOwnJob(): boolean | undefined {
-  const [own, parents] = [process.pid, process.ppid].map(groupOf);
-  return own && parents ? own !== parents : undefined;
+export interface ProcessGroups {
+  readonly parentId: number;
+  readonly groupId: number;
+  /** The group that is the foreground job of the process's terminal. Not positive without a terminal. */
+  readonly foregroundGroupId: number;
 }
 
-function groupOf(id: number): string | undefined {
+/** Undefined if the process has ended. */
+export function groupsOf(id: number): ProcessGroups | undefined {
   const text = readProc(`${id}/stat`);
-  if (text) return text.slice(text.lastIndexOf(')') + 2).split(' ')[2];
-  return spawnSync('/bin/ps', ['-o', 'pgid=', '-p', `${id}`], { encoding: 'utf8' }).stdout?.trim();
+  if (text) {
+    const [, parentId, groupId, , , foregroundGroupId] = fieldsOf(text).map(Number);
+    return { parentId: parentId!, groupId: groupId!, foregroundGroupId: foregroundGroupId! };
+  }
+  const columns = ['ppid', 'pgid', 'tpgid'].flatMap((name) => ['-o', `${name}=`]);
+  const { stdout } = spawnSync('/bin/ps', [...columns, '-p', `${id}`], { encoding: 'utf8' });
+  const [parentId, groupId, foregroundGroupId] = stdout?.match(/-?\d+/g)?.map(Number) ?? [];
+  return foregroundGroupId === undefined ? undefined : { parentId: parentId!, groupId: groupId!, foregroundGroupId };
 }
 
 export function processesFromPs(): readonly ListedProcess[] {

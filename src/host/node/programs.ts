@@ -1,7 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import type { ProgramResult } from '../interfaces/processes';
+import type { Environment, ProgramResult } from '../interfaces/processes';
 import { currentCommand } from '../process/commandState';
 import { interruptedExitCode, notFoundExitCode } from '../process/exitCodes';
+import { timeoutsVariable } from '../process/scriptClock';
 
 /** See `Programs.run`. */
 export function runProgram(path: string, argv: readonly string[], input = ''): Promise<number> {
@@ -41,4 +42,14 @@ export function onSuddenEnd(entryPoint: string, argv: readonly string[]): () => 
   child.on('error', () => undefined).unref();
   child.stdin.on('error', () => undefined);
   return () => void child.stdin.end('\n');
+}
+
+/** See `Programs.startDetached`. */
+export function startDetached(entryPoint: string, argv: readonly string[], variables: Environment): boolean {
+  const { folder: cwd, environment } = currentCommand();
+  // These variables would make it wait in turn with the jobs of the calling script.
+  const env = { ...environment, PATH: '/usr/bin:/bin', [timeoutsVariable]: undefined, ...variables };
+  const child = spawn(process.execPath, [entryPoint, ...argv], { cwd, env, detached: true, stdio: 'ignore' });
+  child.on('error', () => undefined).unref();
+  return child.pid !== undefined;
 }

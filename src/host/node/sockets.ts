@@ -10,6 +10,22 @@ export function createTcpServer(accept: (socket: Net.Socket) => void): Net.Serve
   return process.getBuiltinModule('node:net').createServer(accept);
 }
 
+/**
+ * Opens a port of this computer until the process ends, and closes each connection at once. It asks first, because
+ * macOS would let it take the port from a server that listens on all addresses.
+ */
+export function holdPortIfFree(port: number): Promise<void> {
+  const address = '127.0.0.1';
+  const server = createTcpServer((socket) => socket.destroy()).unref();
+  return new Promise((resolve) => {
+    const probe = process.getBuiltinModule('node:net').connect(port, address, () => {
+      probe.destroy();
+      resolve();
+    });
+    probe.on('error', () => server.on('error', () => resolve()).listen(port, address, resolve));
+  });
+}
+
 export function createHttpServer(answer: Http.RequestListener): Http.Server {
   requireNetwork();
   return process.getBuiltinModule('node:http').createServer(answer);

@@ -3,6 +3,8 @@ export const signalExitCodes = { SIGHUP: 129, SIGINT: 130, SIGTERM: 143 } as con
 
 /** The exit code after Ctrl-C. */
 export const interruptedExitCode = signalExitCodes.SIGINT;
+/** The exit code after `kill -9`. */
+export const killedExitCode = 137;
 /** The exit code of a shell for a program that it cannot find. */
 export const notFoundExitCode = 127;
 /** The exit code of a shell for a file that it cannot run. */

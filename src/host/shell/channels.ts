@@ -47,7 +47,7 @@ const maxCollectedMegabytes = 128;
 export class Pipe implements Source, Sink {
   isWriterDone = false;
   isReaderGone = false;
-  /** Its data comes from a writer that sleeps on a script clock. */
+  /** Its data comes from a writer that sleeps on a simulated clock. */
   isPaced = false;
   private chunks: Uint8Array[] = [];
   private size = 0;

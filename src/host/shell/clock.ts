@@ -53,7 +53,6 @@ export async function sleepFor(context: Context, ms: number): Promise<void> {
     const lateMs = advance && !isLive ? time.scriptMs(state) - startMs - lengthMs : 0;
     if (lateMs >= 1) printError(context, `${passedSleepNote(context.session.own.streams.language, lateMs)}\n`);
     if (!Number.isFinite(untilMs)) return;
-    if (!advance) time.unmovedSleepMs += Math.max(0, untilMs - time.scriptMs(state));
     await moveClockTo(context, untilMs, timer.isOverdue);
     expireLimit(context, untilMs);
     task.throwIfSignalled();

@@ -1,5 +1,6 @@
 import { toText } from '../../base/bytes';
 import { notFoundExitCode } from '../process/exitCodes';
+import { clockOf, sleepFor } from './clock';
 import { utilities } from './commands/borrowedPrograms';
 import { computerProgram } from './commands/computerPrograms';
 import { controlBuiltins } from './commands/control';
@@ -76,8 +77,12 @@ export async function runWords(context: Context, [name = '', ...args]: readonly 
     if (program) return await program(context, outsideArguments(context, name, args));
     const script = findScript(context.state, name);
     if (script === undefined) context.state.system.noteRefusal?.({ kind: 'program', name });
-    if (script === undefined && !hasFolder(context.state.system, name))
+    if (script === undefined && !hasFolder(context.state.system, name)) {
+      // A script takes the failure of such a program for the end of a server, so that must be true by then.
+      const { stoppingMs } = serverProbes.includes(name) ? clockOf(context) : {};
+      if (stoppingMs) await sleepFor(context, stoppingMs);
       throw new CommandError(`${name}: command not found`, notFoundExitCode);
+    }
     return await runScriptFile(context, script ?? name, args);
   } catch (error) {
     // A closed pipe ends only the program. In a loop or a function it also ends the shell, which might never stop.
@@ -122,6 +127,9 @@ function usersScript({ state, session }: Context, name: string): string | undefi
     return !isInstalled && !/\.(?:bat|cmd)$/i.test(path);
   });
 }
+
+/** With these programs, scripts look for the process or the port of a server. */
+const serverProbes: readonly string[] = ['pgrep', 'pidof', 'ps', 'jps', 'nc', 'lsof', 'ss', 'netstat'];
 
 /** A folder with one of these files has the commands of Kafka or of kafka-lab. */
 const installationMarks: readonly string[] = ['kafka-run-class', 'kafka-run-class.sh', 'kafka-lab.cjs'];

@@ -14,6 +14,7 @@ import { Scheduler, type Task } from './tasks';
 export function startJob(context: Context, text: string, action: (context: Context) => Promise<number>): void {
   const { state, session } = context;
   const subshell = subshellOf(context, { loopDepth: 0 });
+  subshell.state.isJob = true;
   if (subshell.channels.get(0)?.source instanceof OwnInput) subshell.channels.set(0, nullChannel);
   // A job of a typed line gets its own process, so that it runs while the prompt waits.
   const startProcess = state.isInteractive ? session.startProcess : undefined;
@@ -163,7 +164,7 @@ const kill: Command = (context, args) => {
       throw new CommandError(name.startsWith('%') ? `${name}: no such job` : `(${name}) - No such process`);
     }
     if (signal === '0') continue;
-    // A script clock promises the same result in each shell. At a prompt of bash, `%1` reaches the whole job.
+    // A simulated clock promises the same result in each shell. At a prompt of bash, `%1` reaches the whole job.
     signalJob(job, signalNamed(signal), { sparesTool: !name.startsWith('%') && !!clockOf(context).takesTurns });
   }
   return 0;

@@ -56,12 +56,11 @@ export class PortableLabShell implements LabShell {
     if (this.hasAbandonedJobs) await this.session.killJobs();
     this.hasAbandonedJobs = false;
     this.caller = currentCommand();
-    this.session.time.unmovedSleepMs = 0;
     const printed = new Collector();
     const output = new Output((_, bytes) => printed.write(new Uint8Array(bytes)));
     const streams = { ...capturingStreams(new Uint8Array(), () => undefined), output };
     const exitCode = await this.session.run(command, streams, this.sleepUntil(performance.now() + this.timeoutMs));
-    const isLate = this.hasEnded || this.hasSleptTooLong;
+    const isLate = this.hasEnded;
     const { refusal } = this.session;
     if (!isLate && !refusal && !this.session.hasExited) return { output: toText(printed.bytes()), exitCode };
     await this.close();
@@ -83,11 +82,6 @@ export class PortableLabShell implements LabShell {
     return this.session.hasJobs;
   }
 
-  /** A `sleep` that does not move the clock takes no real time, but it counts for the time limit as in bash. */
-  private get hasSleptTooLong(): boolean {
-    return this.session.time.unmovedSleepMs >= this.timeoutMs;
-  }
-
   /** The caller may be an inner command, which cannot sleep. So the process itself sleeps. */
   private sleepUntil(limitMs: number): Sleep {
     const { processes } = this.system;
@@ -96,7 +90,7 @@ export class PortableLabShell implements LabShell {
       const signal = await (remainingMs > 0
         ? processes.ownCommand.sleep(remainingMs, shouldWake)
         : processes.handleSignals());
-      this.hasEnded ||= typeof signal === 'number' || performance.now() >= limitMs || this.hasSleptTooLong;
+      this.hasEnded ||= typeof signal === 'number' || performance.now() >= limitMs;
       return this.hasEnded ? signalExitCodes.SIGTERM : undefined;
     };
   }
@@ -104,7 +98,7 @@ export class PortableLabShell implements LabShell {
   private async answer({ name, argv, folder, environment }: StubCall, streams: Streams): Promise<number> {
     const { KAFKA_LAB_HOME: home = '', KAFKA_LAB_FROM: from = '' } = environment;
     const words = { folder, home, from, name, argv };
-    // With a manual clock and no jobs, a pipeline's tools run one after the other. Users' labs expect that order.
+    // Without a simulated cluster, as on a real one, the tools of a pipeline run one after the other.
     if (this.session.time.isSimulated && (this.hasJobs || this.session.clock.advance)) {
       const { sleep, script, timeLimit } = currentCommand();
       const call = { ...words, input: new Uint8Array(), inScript: { environment, sleep, script, timeLimit, streams } };

@@ -12,7 +12,7 @@ import { exitCodeOfSignal, reportEndedJobs } from './jobs';
 import { runText } from './parse';
 import { repeatableFiles } from './repeatableFiles';
 import { hostPath, searchFolders, shellPath } from './shellPaths';
-import { beginScript, newState, type SessionSystem, type ShellState, showScriptText } from './shellState';
+import { beginScript, newState, type SessionSystem, type ShellState } from './shellState';
 import { ShellTime } from './shellTime';
 import { exitCodeAfter, runToEnd } from './subshell';
 import { Scheduler, type Sleep, type Task } from './tasks';
@@ -139,7 +139,6 @@ export class ShellSession {
   async runScript(name: string, text: string, streams: Streams): Promise<number> {
     const { sleep } = currentCommand();
     beginScript(this.state, name);
-    showScriptText(this.state, text);
     const exitCode = await this.runInTask(streams, sleep, (context) => runToEnd(context, () => runText(context, text)));
     await this.scheduler.runRest(sleep);
     return this.refusal ? usageExitCode : exitCode;

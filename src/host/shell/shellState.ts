@@ -1,6 +1,5 @@
-import type { CallingScript, Environment } from '../interfaces/processes';
+import type { Environment } from '../interfaces/processes';
 import type { ShellSystem } from '../interfaces/shell';
-import { currentCommand } from '../process/commandState';
 import type { Pipe } from './channels';
 import { defaultOptions } from './shellOptions';
 import { shellPath } from './shellPaths';
@@ -96,8 +95,8 @@ export interface ShellState {
   substitutionExitCode: number;
   /** `$0`; undefined for typed lines. */
   scriptName: string | undefined;
-  /** Undefined for typed lines. */
-  script?: CallingScript;
+  /** The shell runs a command behind `&`. */
+  isJob?: true;
   line: number;
   /** The first shell of a session with a terminal. It reports its jobs. */
   isInteractive: boolean;
@@ -190,13 +189,6 @@ export function showCalls(state: ShellState, calls: readonly Call[]): void {
 export function beginScript(state: ShellState, file: string): void {
   state.scriptName = file;
   showCalls(state, [{ name: 'main', file, line: 0 }]);
-}
-
-let scriptCount = 0;
-
-/** Lets the tools of a new shell know its text. */
-export function showScriptText(state: ShellState, text: string): void {
-  state.script = { identity: `${currentCommand().identity} script ${++scriptCount}`, text };
 }
 
 /** `$BASHPID`, and for a job also `$!`. */

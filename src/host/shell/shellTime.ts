@@ -12,8 +12,6 @@ interface Place {
 
 /** The time of one session and all its subshells. */
 export class ShellTime {
-  /** The sum of the sleeps that have not moved the cluster's clock. */
-  unmovedSleepMs = 0;
   private readonly startMs = stopwatchMs();
   /** The time that has passed without a real wait. */
   private skippedMs = 0;

@@ -48,13 +48,14 @@ export async function runToolInShell(context: Context, name: string, args: reado
   const limit = limitOfTool(context);
   // The shell of a container runs inside the limit of `docker exec`.
   const outerLimit = context.process.timeLimit;
+  const isTyped = context.state.scriptName === undefined && !context.state.isJob && task.limits.length === 0;
   const command: CommandState = {
     ...context.process,
     ...place,
     ...waitsOfTool(context, limit ? task.sleep : sleepOf(context, [name, ...args])),
     timeLimit: limit ?? outerLimit,
     forgetInterrupt,
-    callingScript: () => context.state.script,
+    caller: () => (isTyped ? 'person' : 'script'),
   };
   const streams = streamsOf(context);
   const kind = channels.get(1)?.sink instanceof Pipe ? 'pipe' : 'file';

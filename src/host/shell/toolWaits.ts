@@ -27,7 +27,7 @@ export function waitsOfTool(
   return { sleep: time.isSimulated ? untilOthersWork(context, sleep) : sleep, script, takesNoTurns };
 }
 
-/** Under a script clock, other commands may come before the start or the end of a tool. */
+/** Under a simulated clock, other commands may come before the start or the end of a tool. */
 export async function letJobsWork(context: Context, readiness: 'starting' | 'ending'): Promise<void> {
   const { task } = context;
   if (task.scheduler.taskCount > 1 && clockOf(context).takesTurns) await task.scheduler.waitAsReady(readiness, task);

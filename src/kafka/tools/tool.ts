@@ -51,8 +51,8 @@ export interface ToolContext {
    */
   pause(ms: number, isWoken?: () => boolean): Promise<number | undefined>;
   /**
-   * The `pause` of a tool that has nothing to do by itself. With a script clock, it has no end in real time, and lasts
-   * until the tool's turn after a change of the cluster or after `hasWork`.
+   * The `pause` of a tool that has nothing to do by itself. With a simulated clock, it has no end in real time, and
+   * lasts until the tool's turn after a change of the cluster or after `hasWork`.
    */
   pauseUntilNews(ms: number, isWoken: () => boolean, hasWork: () => boolean): Promise<number | undefined>;
   /** Undefined if the tool must wait for its input in real time. Call it before the tool's first request. */
@@ -70,6 +70,8 @@ export interface ToolContext {
   hasChanged(): boolean;
   /** Whether a wait of this length would only leave a live clock ahead of the real time. */
   isWaitPointless(ms: number): Waiting<boolean>;
+  /** On a live clock, the tool's waits take real time from now on, also if it was typed. */
+  useRealTime(): void;
   /** Whether the cluster's clock moves only by commands. */
   readonly isClockManual: boolean;
   /** False in a lab file and in `cluster.run`, where a pause ends the tool. */
@@ -114,7 +116,7 @@ export interface ToolContext {
   ): Promise<string | undefined>;
 }
 
-/** The waits for a pipe under a script clock. Each ends at new input, and returns the exit code after a signal. */
+/** The waits for a pipe under a simulated clock. Each ends at new input, and returns the exit code after a signal. */
 export interface ScriptInput {
   /** Waits until the script has written all that it can at the present time. */
   waitForWriters(hasInput: () => boolean): Promise<number | undefined>;

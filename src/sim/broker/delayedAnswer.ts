@@ -9,7 +9,7 @@ import { DelayedAnswer, type Outcome } from './handler';
 //   group, they first get up to one second of real time (commandNetwork.ts).
 // - A client of `kafka-lab serve` waits in real time, until the cluster's file changes or its time limit is reached.
 // - A command that keeps running (`waitsInRealTime`) checks again after new input or a change of the cluster. A
-//   consumer moves a manual clock only to a timer of its group (sim/coordinators/awaitedTimer).
+//   consumer moves a simulated clock only to a timer of its group (sim/coordinators/awaitedTimer).
 
 /**
  * Delays an answer until every item, such as one partition's write, has a result (DelayedOperation).

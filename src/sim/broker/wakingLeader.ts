@@ -59,7 +59,7 @@ export function replacedWhileFrozen(
   if (!frozen) return undefined;
   const { wokeMs } = frozen;
   frozen.wokeMs ??= view.nowMs;
-  // A manual clock stands still, so only its age shows that a batch was ready when the broker woke up.
+  // A simulated clock stands still, so only its age shows that a batch was ready when the broker woke up.
   const isLate = wokeMs !== undefined && (createdMs >= wokeMs || view.nowMs >= wokeMs + unawareMs);
   if (isLate || view.startOffset(nodeId) !== frozen.startOffset) {
     leaders.delete(keyOf(current));

@@ -13,6 +13,7 @@ import {
   isHeartbeating,
 } from '../model/liveness';
 import { faultRecord } from '../model/records';
+import { earliestJoinMs } from '../model/scriptedNodes';
 import type { ClusterView, Turn } from '../model/turn';
 import { isZooKeeperStopped, zooKeeperOutage } from '../model/zooKeeperState';
 import { addressProblem } from './brokerAddresses';
@@ -196,7 +197,7 @@ export function nextRegistrationMs(view: ClusterView, node: ClusterNode): number
     return null;
   const { sessions } = view.controller;
   const openMs = sessions.canOpenAndEndSessions(view) ? sessions.openMs(view, node) : null;
-  return openMs === null ? null : Math.max(openMs, view.nowMs);
+  return openMs === null ? null : Math.max(openMs, earliestJoinMs(view, node), view.nowMs);
 }
 
 /** Opens a running broker's session. Its followers start to fetch. */

@@ -2,6 +2,7 @@ import type { ClusterNode, ProcessState } from '../model/cluster';
 import { endCopying } from '../model/copyRate';
 import { hasProcess, isSameIncarnation } from '../model/liveness';
 import { faultRecord, type NodeProcessRecord } from '../model/records';
+import { forgetSignal } from '../model/scriptedNodes';
 import type { ClusterView, Turn } from '../model/turn';
 import { endCatchUp } from './catchUp';
 import { dirsWithFault, endDirFaults } from './fullDisks';
@@ -20,6 +21,7 @@ export function setProcess(
     endWaitsForController(turn, node);
     endCatchUp(turn, node.id);
     endCopying(turn, node.id);
+    forgetSignal(turn, node.id);
   }
   const lacksCleanMarker = process === 'stopped' && hasUnwritableDir(turn, node);
   const wasCutOff = isSameIncarnation(node) && node.sessionCutSinceMs !== undefined;

@@ -7,7 +7,7 @@ export interface Election {
   readonly isr: readonly number[] | undefined;
   /** Cluster time, ms. */
   readonly atMs: number;
-  /** A link was cut in the same millisecond, before the election. With a manual clock, only this shows the order. */
+  /** A link was cut in the same millisecond, before the election. With a simulated clock, only this shows the order. */
   readonly followsCut: boolean;
 }
 

@@ -114,3 +114,6 @@ export function listedVoterIds(properties: ClusterNode['properties']): readonly 
   if (lastVoterList?.text !== text) lastVoterList = { text, ids: text?.match(/\d+(?=@)/g)?.map(Number) };
   return lastVoterList?.ids;
 }
+
+/** This row of `meta` exists only while a node that kafka-server-stop has signalled still runs. */
+export const signalledMeta = 'signalledNodes';

@@ -10,10 +10,9 @@ import { transactionEvents } from '../coordinators/transactionEvents';
 import { copyReplicas, nextCopyMs } from '../log/dirMoves';
 import { fetchNewestWrites } from '../log/fastLoads';
 import { catchUpEndMs } from '../model/catchUp';
-import { type DueCause, lagTimers } from '../model/causes';
 import { controllerProfile } from '../model/controllerProfile';
 import { controllerSetting, decidingController } from '../model/effectiveConfig';
-import { canCatchUp, isBroker } from '../model/liveness';
+import { canCatchUp, isBroker, signalledMeta } from '../model/liveness';
 import { type QuotaUsage, quotaUsageOf } from '../model/quotaUsage';
 import type { ClusterView, DueEvent } from '../model/turn';
 import { unfetchedWrites } from '../model/unfetchedWrites';
@@ -22,7 +21,7 @@ import { runScheduledAction } from '../operations/schedule';
 import { causeBroker, causeConfig } from './eventCauses';
 import { faultEvents } from './faultEvents';
 import { firstFetches } from './firstFetches';
-import { controllerWaitEvents, startTimeouts } from './lifecycleEvents';
+import { controllerWaitEvents, signalEvents, startTimeouts } from './lifecycleEvents';
 import { loadEvent } from './load';
 import { logTaskEvents } from './logTasks';
 import { beginThrottledFetches, throttledFetch } from './throttledFetches';
@@ -53,19 +52,12 @@ export function dueEvents(view: ClusterView, untilMs = Number.POSITIVE_INFINITY)
     ...dirMoves(view),
     ...logTaskEvents(view, untilMs),
     ...(view.loads().length > 0 ? [loadEvent(view)] : []), // The condition keeps most commands from loading the code.
+    ...(view.meta(signalledMeta) ? signalEvents(view) : []),
     ...nextScheduledAction(view), // It comes last, like a command that is typed at that time.
   ];
   return events
     .filter(({ atMs }) => !Number.isNaN(atMs))
     .sort((a, b) => (a.atMs < b.atMs ? -1 : Number(a.atMs > b.atMs)));
-}
-
-/** The time at which the cluster notices the next failure of a node, a link or a follower. Undefined without one. */
-export function nextNoticeMs(view: ClusterView): number | undefined {
-  const areAllRunning = view.nodes().every(({ process }) => process === 'running');
-  if (areAllRunning && view.faults().length === 0 && view.cuts().length === 0) return undefined;
-  const noticing: readonly DueCause['rule'][] = ['session-expired', 'controller-lost', ...lagTimers];
-  return dueEvents(view, view.nowMs).find(({ cause }) => noticing.includes(cause.rule))?.atMs;
 }
 
 function quorumElections(view: ClusterView): readonly DueEvent[] {

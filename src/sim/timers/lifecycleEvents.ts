@@ -6,6 +6,7 @@ import { parseFault } from '../model/faults';
 import { reachesController } from '../model/linkedNodes';
 import { isBroker } from '../model/liveness';
 import type { BrokerDir } from '../model/replicaDirs';
+import { forgetSignal, signalledNodes } from '../model/scriptedNodes';
 import type { ClusterView, DueEvent, Turn } from '../model/turn';
 import { causeBroker, causeConfig } from './eventCauses';
 
@@ -22,6 +23,26 @@ export function controllerWaitEvents(view: ClusterView): readonly DueEvent[] {
     else reports.push(...dirReportEvents(view, broker, fault, stored.sinceMs));
   }
   return [...reports, ...shutdowns.filter(({ atMs }) => atMs < Infinity)];
+}
+
+/** The end of the processes that one call of kafka-server-stop has signalled. */
+export function signalEvents(view: ClusterView): readonly DueEvent[] {
+  const running = signalledNodes(view).filter(({ id }) => view.node(id)?.process === 'running');
+  const [first] = running;
+  if (!first) return [];
+  const ids = running.filter(({ endMs }) => endMs === first.endMs).map(({ id }) => id);
+  const cause = { kind: 'due', rule: 'scheduled', words: first.words } as const;
+  return [{ atMs: Math.max(first.endMs, view.nowMs), cause, run: (turn) => endSignalledNodes(turn, ids) }];
+}
+
+function endSignalledNodes(turn: Turn, ids: readonly number[]): void {
+  // A broker asks the controller right after the signal. So it also stops if the controller has gone since then.
+  const approvedIds = ids.filter((id) => shutdownWaitMs(turn, turn.node(id)!) > 0);
+  for (const id of ids) {
+    forgetSignal(turn, id);
+    if (approvedIds.includes(id)) turn.controller.sessions.shutDown(turn, turn.node(id)!);
+    else stopNode(turn, turn.node(id)!);
+  }
 }
 
 /** The broker stops as soon as it reaches the controller, or when it gives up. */

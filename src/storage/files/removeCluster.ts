@@ -2,7 +2,7 @@ import { withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
 import { fileSystem } from '../../host/host';
 import { basename, dirname, join } from '../../host/paths';
-import { formatReceiptPrefix, hastyStopFileOf, homeFolderName } from '../locations/clusterPaths';
+import { formatReceiptPrefix, homeFolderName } from '../locations/clusterPaths';
 import { journalsOf, requireReplaceableCluster } from '../store/clusterFile';
 import { withRemovableFile } from '../store/database';
 import { removeEmptyFolder } from './createCluster';
@@ -23,7 +23,6 @@ export function removeCluster(path: string): void {
       for (const each of [path, ...journals]) fileSystem().removeIfExists(each);
     });
     removeAbandonedDrafts(home);
-    fileSystem().removeIfExists(hastyStopFileOf(path));
     for (const name of fileSystem().list(home))
       if (name.startsWith(formatReceiptPrefix)) fileSystem().removeIfExists(join(home, name));
   });

@@ -20,8 +20,6 @@ export const labsFolderName = 'labs';
 /** The files beside a cluster that remember the real directories of `kafka-storage format` begin with this. */
 export const formatReceiptPrefix = '.format-receipt-';
 
-/** The note that `kafka-server-stop` leaves for a start in the next command of its script. */
-export const hastyStopFileOf = (clusterPath: string): string => join(dirname(clusterPath), '.hasty-stop');
 const fileName = 'cluster.db';
 
 export function clusterFileIn(home: string): string {

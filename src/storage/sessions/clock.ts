@@ -1,8 +1,8 @@
 import { clockModes, lastInstantMs } from '../../sim/model/time';
 
 /**
- * In the mode 'live', cluster time follows real time between commands. In the mode 'manual', it moves only if the user
- * moves it or if a command waits. 'script' is a manual clock that a script's `sleep` moves too.
+ * A live clock follows the real time. A simulated clock moves only when something waits. 'manual' and 'script' are two
+ * names for it, and a cluster keeps the one that the user gave.
  */
 export type ClockMode = (typeof clockModes)[number];
 
@@ -10,15 +10,12 @@ export interface ClockState {
   readonly mode: ClockMode;
   /** Cluster time, ms since the epoch. */
   readonly nowMs: number;
-  /**
-   * The real time (ms) at which the cluster time was `nowMs`. While a script clock keeps a failure from being noticed,
-   * it is the real time at which a real cluster would have reached `nowMs`.
-   */
+  /** The real time (ms) at which the cluster time was `nowMs`. */
   readonly wallMs: number;
 }
 
-/** The start time of a cluster with a seed. It is fixed, so that the same seed and commands give the same bytes. */
-export const seededStartMs = Date.UTC(2026, 0, 1);
+/** The start time of a simulated clock. It is fixed, so that the same seed and commands give the same bytes. */
+export const simulatedStartMs = Date.UTC(2026, 0, 1);
 
 /**
  * Cluster time (ms) at this real time. It is never before `clock.nowMs`, even if the system's clock goes back. It stops

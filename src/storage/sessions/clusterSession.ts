@@ -8,7 +8,7 @@ import { preparedMeta, preparedRanges } from '../../sim/model/preparedRecords';
 import type { ClusterStore, UndoRedoResult } from '../../sim/model/store';
 import type { StoredCluster } from '../../sim/model/storedCluster';
 import type { ClusterView, Turn } from '../../sim/model/turn';
-import { dueEvents, nextNoticeMs } from '../../sim/timers/dueEvents';
+import { dueEvents } from '../../sim/timers/dueEvents';
 import type { ClockMode, ClockState } from './clock';
 import { EndlessEventsGuard } from './endlessEvents';
 import { FileChanges } from './fileChanges';
@@ -31,9 +31,6 @@ interface OpenWrite {
 const sliceMs = 40;
 /** SQLite has no queue for its write lock. A waiting writer only polls, so the lock must stay free for a while, ms. */
 const sliceGapMs = { alone: 2, afterOtherWriters: 15 } as const;
-
-/** Less real time than this does not count for `hidesOverdueFailure`. */
-const unmeasuredRealMs = 200;
 
 /**
  * One process's access to a cluster's file. Each request is one transaction. Before a request, the due events (expired
@@ -266,14 +263,6 @@ export class ClusterSession implements ClusterHost {
     return this.time.currentMs();
   }
 
-  /** Whether a real cluster would have noticed a failure by now, which the script clock still hides. */
-  get hidesOverdueFailure(): boolean {
-    const { mode, nowMs, wallMs } = this.clock();
-    const realMs = this.wallClock() - wallMs;
-    if (mode !== 'script' || realMs < unmeasuredRealMs) return false;
-    return nowMs + realMs > (this.read(nextNoticeMs) ?? Number.POSITIVE_INFINITY);
-  }
-
   get ownMs(): number {
     return this.ownTime.nowMs;
   }
@@ -365,14 +354,9 @@ export class ClusterSession implements ClusterHost {
     }
     if (isCommand) this.noteTransaction(clock, earlierMs);
     const atStart = { nowMs: this.view.nowMs, random: writer.randomState, emitted: writer.emittedCount };
-    const isBehind = clock.mode === 'script' && this.isBehindRealTime(clock, wallMs);
-    const storedWallMs = () =>
-      isBehind && this.view.meta('clockMode') === 'script'
-        ? Math.min(wallMs, clock.wallMs + this.view.nowMs - clock.nowMs)
-        : wallMs;
     const clockMeta = () => ({
       nowMs: String(this.view.nowMs),
-      wallMs: String(storedWallMs()),
+      wallMs: String(wallMs),
       chance: writer.randomState, // The file stores the random generator's state under this name.
     });
     const countsForUndo = isCommand && !this.isRoutine;
@@ -401,11 +385,6 @@ export class ClusterSession implements ClusterHost {
       };
     };
     return { writer, clock, wallMs, commit };
-  }
-
-  /** Whether the real time since `clock.wallMs` counts. A short time does, so that a fast script rarely searches. */
-  private isBehindRealTime(clock: ClockState, wallMs: number): boolean {
-    return wallMs - clock.wallMs < unmeasuredRealMs || nextNoticeMs(this.view) !== undefined;
   }
 
   private rollingBackOnError<T>(action: () => T): T {

@@ -25,6 +25,7 @@ class Draft {
   transactions = 0;
   clockWaits = 0;
   gaveWay: StoredStretch['gaveWay'];
+  readonly marks: { realTime?: true; unawaited?: true } = {};
   hasInputEnded = false;
   signal: number | undefined;
   /** The number of stored stretches when this one ran. */
@@ -37,14 +38,14 @@ class Draft {
 
   get hasNews(): boolean {
     const hasRead = this.input.length > 0 || this.files.size > 0 || this.hasInputEnded;
-    return this.isFirst || hasRead || !!this.signal || !!this.gaveWay;
+    return this.isFirst || hasRead || !!this.signal || !!this.gaveWay || !!this.marks.realTime;
   }
 
   /** Takes over the next stretch if it only continues the input. So a pipe's many small chunks make no long link. */
   absorb(next: Draft): boolean {
     const hasOnlyInput = next.files.size === 0 && next.times.length === 0 && !next.hasInputEnded && !next.signal;
     const continuesInput = this.input.length > 0 && next.input.length > 0 && next.position === this.position;
-    if (!hasOnlyInput || !continuesInput || this.gaveWay || next.gaveWay) return false;
+    if (!hasOnlyInput || !continuesInput || this.gaveWay || next.gaveWay || next.marks.realTime) return false;
     for (const chunk of next.input) this.input.push(chunk);
     return true;
   }
@@ -61,6 +62,7 @@ export class CommandRecorder {
   private readSize = 0;
   private hasInputEnded = false;
   private isPaced = false;
+  private waitsInRealTime = false;
   private quietPolls = 0;
   private firstStretchId: number | undefined;
   private firstRandom: string | undefined;
@@ -111,6 +113,21 @@ export class CommandRecorder {
     this.draft.isRowOutdated = true;
   }
 
+  /** Call it before each pause of a wait in real time. A replay needs them all, to repeat each retry. */
+  noteRealTime(store: ClusterStore): void {
+    this.quietPolls = 0;
+    if (this.waitsInRealTime) return;
+    this.waitsInRealTime = true;
+    this.draft.marks.realTime = true;
+    this.updateRow(store);
+  }
+
+  /** Call it before the script's change. */
+  noteUnawaited(): void {
+    this.draft.marks.unawaited = true;
+    this.draft.isRowOutdated = true;
+  }
+
   countClockWait(): void {
     this.draft.clockWaits++;
   }
@@ -119,10 +136,7 @@ export class CommandRecorder {
   noteGivingWay(store: ClusterStore, atMs: number): void {
     const { draft } = this;
     draft.gaveWay = [draft.clockWaits, atMs];
-    // After an undo, the row may belong to another command.
-    if (draft.row && store.hasStretch(draft.row.id, draft.row.json)) {
-      store.putStretch(draft.row.id, JSON.stringify(this.stretchOf(draft, draft.row.id, this.firstRandom!)));
-    }
+    this.updateRow(store);
     this.beginWait();
     this.countClockWait();
   }
@@ -189,6 +203,14 @@ export class CommandRecorder {
     store.setMeta(stretchesMetaName, this.writtenMeta);
   }
 
+  private updateRow(store: ClusterStore): void {
+    const { draft } = this;
+    // After an undo, the row may belong to another command.
+    if (draft.row && store.hasStretch(draft.row.id, draft.row.json)) {
+      store.putStretch(draft.row.id, JSON.stringify(this.stretchOf(draft, draft.row.id, this.firstRandom!)));
+    }
+  }
+
   /** Moves the unstored input into a new stretch. The stored part stays, because other commands may follow it. */
   private continueInNewStretch(): void {
     const stored = this.draft;
@@ -216,6 +238,7 @@ export class CommandRecorder {
         : { of: this.firstStretchId ?? -1 }),
       ...(isEarlier && position !== undefined && position < id && { after: position }),
       ...(gaveWay && { gaveWay }),
+      ...draft.marks,
       ...(signal !== undefined && { signal }),
       ...(input.length > 0 && { input: contentOf(storedInput(this.words, concatBytes(input))) }),
       ...(draft.hasInputEnded && { end: true }),

@@ -34,8 +34,8 @@ export class FileChanges {
     const lastOffset = view.past.lastOffset();
     const isLive = view.meta('clockMode') === 'live';
     // 'wallMs' is the real time at which the cluster time was 'nowMs'. So for a live clock, `aheadMs` is how far the
-    // clock is ahead of real time. For a manual clock, `aheadMs` is the cluster time itself. In both cases it changes
-    // only if a command moves the clock.
+    // clock is ahead of real time. For a simulated clock, `aheadMs` is the cluster time itself. In both cases it
+    // changes only if a command moves the clock.
     const aheadMs = Number(view.meta('nowMs')) - (isLive ? Number(view.meta('wallMs')) : 0);
     const hasChanged =
       lastOffset !== this.checkedOffset || Math.abs(aheadMs - this.checkedAheadMs) > (isLive ? jitterMs : 0);

@@ -79,6 +79,10 @@ export function useReplayControl(command: CommandState, control: ReplayControl):
   replays.set(command, control);
 }
 
+export function currentReplay(): ReplayControl | undefined {
+  return replays.get(currentCommand());
+}
+
 /** Whether the current command is one of a link. It must not start programs. */
 export function isReplayed(): boolean {
   return replays.has(currentCommand());
@@ -109,6 +113,7 @@ export function openSession(path: string, output: Output, words?: readonly strin
       // No other command can use a held file.
       script: words && !heldFile ? () => scriptOf(command, session, output) : undefined,
       flush: () => output.flush(),
+      pause: words && !heldFile && !command.isInner ? command.pauseForWait : undefined,
     };
     const session: ClusterSession = new ClusterSession(store, wallClock, output.printMessage, words, hooks);
     openFiles.set(session, { path, command });

@@ -1,12 +1,13 @@
 import type { ClockState } from './clock';
+import type { PaceMark } from './stretches';
 
 /** Storing this many bytes of a batch is one unit of work. */
 export const bytesPerUnit = 100;
 
 /** Takes the place of the real time while the commands of a link run, and limits their work. */
 export interface ReplayControl {
-  /** See `Stretch.paced`. */
-  readonly isPaced: boolean;
+  /** Whether a stretch of the command so far has this mark. */
+  hasMark(mark: PaceMark): boolean;
   readonly otherJobs: RecordedJobs | undefined;
   beginTransaction(): void;
   /** The cluster's time, ms. */

@@ -8,7 +8,7 @@ import type { ClusterSession } from './clusterSession';
 /** The script of a command, in our own shell or in a real one. Undefined if its `sleep` takes real time. */
 export function scriptOf(command: CommandState, session: ClusterSession, output: Output): ScriptWaits | undefined {
   const inOwnShell = command.script?.();
-  if (inOwnShell || command.isInner || session.clock().mode !== 'script') return inOwnShell;
+  if (inOwnShell || command.isInner || session.clock().mode === 'live') return inOwnShell;
   const { processes } = currentHost();
   // A command in a container has another PATH than its process.
   const [inBash] = [command, processes.ownCommand].flatMap(

@@ -23,6 +23,10 @@ export interface Stretch {
   readonly signal?: number;
   /** The stretch has ended inside its nth wait for the clock, at this cluster time, because another job worked. */
   readonly gaveWay?: readonly [nthWait: number, atMs: number];
+  /** From this stretch on, the command has waited in real time. */
+  readonly realTime?: true;
+  /** From this stretch on, a start or stop script has left its node to join or stop later. */
+  readonly unawaited?: true;
   /** What has arrived on standard input. */
   readonly input?: Content;
   /** Standard input has ended. */
@@ -32,6 +36,11 @@ export interface Stretch {
   /** With a live clock: the cluster time (ms) at which the stretch's transactions began. They count from 0. */
   readonly times?: readonly (readonly [transaction: number, nowMs: number])[];
 }
+
+/** How a command has spent its time. That depends on its caller, which a replay does not have. */
+export const paceMarks = ['paced', 'realTime', 'unawaited'] as const;
+
+export type PaceMark = (typeof paceMarks)[number];
 
 /** A stretch in the cluster's file. The table there is named `step`, and the field of a link `steps`. */
 export interface StoredStretch extends Stretch {

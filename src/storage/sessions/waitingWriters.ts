@@ -11,7 +11,7 @@ interface WaitingWriter {
   readonly workedMs: number;
 }
 
-/** The running producers with unfinished records. A manual clock moves in steps for them, so that they can retry. */
+/** The running producers with unfinished records. A simulated clock moves in steps for them, so that they can retry. */
 export class WaitingWriters {
   private ownJson: string | undefined;
 

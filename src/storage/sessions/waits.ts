@@ -1,7 +1,7 @@
 import { caughtSignal, DeadlineReached, type TimeLimit } from '../../base/deadline';
 import { hasOldEffect } from '../../base/oldEffects';
-import { awaited, type Waiting } from '../../base/waiting';
-import type { ScriptTurns, ScriptWaits } from '../../host/interfaces/processes';
+import { awaited, optionalWait, type Waiting } from '../../base/waiting';
+import type { CommandState, ScriptTurns, ScriptWaits } from '../../host/interfaces/processes';
 import { currentCommand } from '../../host/process/commandState';
 import type { ClockWaits } from '../../sim/model/clockWaits';
 import type { ClusterView } from '../../sim/model/turn';
@@ -10,7 +10,8 @@ import { LiveJobs, type OtherJobs, ReplayedJobs, type SharedCluster, type Sleep 
 import type { ReplayControl } from './replayControl';
 
 // A wait ends at the earliest of: its own end, the answer that it waits for, the deadline of a `timeout`, and the next
-// waking of another job of the script. After that job has run, the wait goes on.
+// waking of another job of the script. After that job has run, the wait goes on. A wait moves the clock, except in a
+// script on a live clock. There it takes real time.
 
 /** What follows a command, for `kafka-lab share`, `kafka-lab open`, `timeout` and its script. */
 export interface SessionHooks {
@@ -20,11 +21,15 @@ export interface SessionHooks {
   /** The script whose other jobs may work during a wait. Undefined if its `sleep` does not use this clock. */
   readonly script?: (() => ScriptWaits | undefined) | undefined;
   readonly flush?: () => void;
+  /** Sleeps in real time. Undefined if the command must skip its waits, as in a test or a trial. */
+  readonly pause?: CommandState['pauseForWait'];
 }
 
 /** The part of `ClusterSession` that the waits use. Each move of the clock is one transaction. */
 interface MovableClock extends SharedCluster {
   readonly nextDueMs: number | undefined;
+  /** See `ClientClock.ownMs`. */
+  readonly ownMs: number;
   read<T>(action: (view: ClusterView) => T): T;
   advanceUntil(done: (view: ClusterView) => boolean, limitMs: number): boolean;
   advanceUntilChange(limitMs: number): boolean;
@@ -40,6 +45,8 @@ const forever = Number.POSITIVE_INFINITY;
 export class Waits implements ClockWaits {
   private readonly script: ScriptWaits | undefined;
   private otherJobs: OtherJobs | undefined;
+  /** Whether a wait on a live clock takes real time. Undefined until the first one has asked for the caller. */
+  private prefersRealTime: boolean | undefined;
 
   constructor(
     private readonly clock: MovableClock,
@@ -51,7 +58,21 @@ export class Waits implements ClockWaits {
   /** Defined while the commands of the script work one at a time. */
   get turns(): ScriptTurns | undefined {
     const turns = this.hooks.replay || currentCommand().takesNoTurns ? undefined : this.script?.turns;
-    return turns && this.clock.store.view.meta('clockMode') === 'script' ? turns : undefined;
+    return turns && !this.isLive ? turns : undefined;
+  }
+
+  /** Whether the next wait takes real time. Otherwise it moves the clock. */
+  get takeRealTime(): boolean {
+    const { pause, replay } = this.hooks;
+    if (!pause || !this.isLive) return false;
+    if (replay) return replay.hasMark('realTime');
+    this.prefersRealTime ??= currentCommand().caller?.() === 'script';
+    return this.prefersRealTime;
+  }
+
+  /** Overrides the rule that only a script waits in real time on a live clock. */
+  useRealTime(isOn: boolean): void {
+    this.prefersRealTime = isOn;
   }
 
   /** Whether each running consumer gets a turn in the script, so that none needs real time to react. */
@@ -109,14 +130,14 @@ export class Waits implements ClockWaits {
    */
   *isWaitPointless(ms: number): Waiting<boolean> {
     const { view } = this.clock.store;
-    if (view.meta('clockMode') !== 'live' || hasOldEffect(view, 'idleConsumerMovesLiveClock')) return false;
+    if (!this.isLive || this.takeRealTime || hasOldEffect(view, 'idleConsumerMovesLiveClock')) return false;
     if (this.leftMs <= ms || view.loads().length > 0) return false;
     return !(yield* this.hasOtherJobs(ms)) && this.clock.settle(0);
   }
 
   /** Whether the command may work in rounds with pauses between them. In a link it does so only if it did before. */
   beginPauses(): boolean {
-    const mayPause = this.hooks.replay?.isPaced ?? true;
+    const mayPause = this.hooks.replay?.hasMark('paced') ?? true;
     if (mayPause) this.hooks.recorder?.notePacing();
     return mayPause;
   }
@@ -151,6 +172,31 @@ export class Waits implements ClockWaits {
   /** @throws DeadlineReached at the deadline, or after a signal */
   private *wait(ms: number, move: Move, { needsAnswer = true } = {}): Waiting<boolean> {
     if (!(ms > 0)) return move(ms);
+    return this.takeRealTime ? yield* this.waitInRealTime(ms, move) : yield* this.skip(ms, move, needsAnswer);
+  }
+
+  /** Between two looks at the cluster, the command sleeps without a transaction. Each look is a stretch of a link. */
+  private *waitInRealTime(ms: number, move: Move): Waiting<boolean> {
+    const { clock } = this;
+    const { pause, recorder } = this.hooks;
+    if (move(0)) return true;
+    const endMs = clock.ownMs + ms;
+    for (let restMs = ms; restMs > 0; restMs = endMs - clock.ownMs) {
+      // Another terminal may stop the clock.
+      if (!this.isLive) return yield* this.skip(restMs, move, /* needsAnswer */ true);
+      const hasChanged = this.changeDetector();
+      const isWoken = () => hasChanged() || !this.isLive || clock.currentTimeMs >= (clock.nextDueMs ?? forever);
+      clock.runningMembers.storeOwnMembers();
+      recorder?.noteRealTime(clock.store);
+      const paused = yield* optionalWait(async () => ({ signal: await pause!(Math.ceil(restMs), isWoken) }));
+      if (!paused) return yield* this.skip(restMs, move, /* needsAnswer */ true);
+      if (paused.signal !== undefined) throw this.endBySignal(paused.signal);
+      if (move(0)) return true;
+    }
+    return false;
+  }
+
+  private *skip(ms: number, move: Move, needsAnswer: boolean): Waiting<boolean> {
     let restMs = Math.min(ms, this.leftMs);
     for (let sleep: Sleep | undefined; ; ) {
       const sinceMs = this.storedTimeMs;
@@ -178,8 +224,7 @@ export class Waits implements ClockWaits {
     const { signal } = result;
     currentCommand().isSignalled = true;
     this.hooks.recorder?.noteSignal(signal);
-    this.clock.runningMembers.forgetOwnMembers();
-    throw new DeadlineReached(signal);
+    throw this.endBySignal(signal);
   }
 
   private findOtherJobs(): OtherJobs | undefined {
@@ -192,9 +237,17 @@ export class Waits implements ClockWaits {
   private reachDeadline(): DeadlineReached {
     const limit = this.hooks.timeLimit!;
     limit.isReached = true;
+    return this.endBySignal(limit.deadline.signal);
+  }
+
+  private endBySignal(signal: number): DeadlineReached {
     // The process may live on, but its consumers must not.
     this.clock.runningMembers.forgetOwnMembers();
-    return new DeadlineReached(limit.deadline.signal);
+    return new DeadlineReached(signal);
+  }
+
+  private get isLive(): boolean {
+    return this.clock.store.view.meta('clockMode') === 'live';
   }
 
   /** Unlike the present time of a live clock, it changes only if a command writes. */

@@ -87,6 +87,8 @@ const migrations: Readonly<Record<number, Migration>> = {
   17: () => undefined,
   // Version 19 has the same tables. Earlier releases do not know its rate of copies.
   18: () => undefined,
+  // Version 20 has the same tables. Earlier releases know neither its pending stops nor a broker without a controller.
+  19: () => undefined,
 };
 
 /**

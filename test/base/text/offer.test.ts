@@ -30,6 +30,7 @@ const withoutWarnings = [
   'features/course/practice/',
   'features/course/labs/attempt/labAdvisor.ts: await runAll',
   'features/course/labs/attempt/stepTrial.ts',
+  'features/course/labs/commands/shownSleeps.ts',
   'features/course/labs/verdict/callShape.ts',
   // Names of actions, which nobody reads
   'features/common/command/arguments/restartCall.ts',
@@ -43,8 +44,6 @@ const withoutWarnings = [
   // They name the loss themselves.
   'features/advice/explain/hints/reasons/uncleanSetting.ts',
   'features/views/status/compose/editedContainers.ts',
-  // The error names the ways to let a script's time pass.
-  'features/common/command/scripts/realSleep.ts',
   // What to type in place of a program that is not simulated
   'features/waysIn/shell/missingPrograms.ts',
   'features/operations/clock/scriptDate.ts',

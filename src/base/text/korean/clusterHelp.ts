@@ -110,16 +110,14 @@ export const clusterHelpSentences = {
 
   // clock, settle, migrate and serve.
   "show the cluster's clock, move it, or stop it": '클러스터의 시계를 보거나, 진행하거나, 멈춥니다',
-  'show the time, and whether the clock is live, manual or script':
-    '현재 시각과 시계 모드를 보여 줍니다. 모드는 실시간(live), 수동(manual), 스크립트(script) 중 하나입니다',
-  'like manual, but sleep in a script moves it, and date shows it. A plain shell needs env --clock':
-    '수동(manual)과 같지만, 스크립트의 sleep이 시계를 즉시 진행하고 date가 그 시각을 보여 줍니다. 일반 셸에서는 env --clock이 필요함',
+  'show the time, and whether the clock is live or simulated': '현재 시각과 시계 종류(live 또는 시뮬레이션) 표시',
+  'the same as manual': 'manual과 같음',
   'move the clock forward; everything that is due in that time happens':
     '시계를 진행합니다. 그동안 예정된 일이 모두 일어납니다',
   '500ms, 22s, 5m, 2h or 30d': '진행할 시간(예: 500ms, 22s, 5m, 2h, 30d)',
   'let one follower fetch once (after kafka-lab replication stepwise)':
     '팔로워 하나가 한 번 복제하게 합니다(kafka-lab replication stepwise 실행 후)',
-  'stop the clock; it then moves only when a command moves it': '시계를 멈춥니다. 이후에는 명령으로만 진행합니다',
+  'use the simulated clock, which moves only when something waits': '무언가 기다릴 때만 움직이는 시뮬레이션 시계 사용',
   'let the clock follow the wall clock': '시계가 실제 시계를 따르게 합니다',
   'stop as soon as these checks pass; exit with 1 if they do not':
     '이 검사를 모두 통과하면 바로 멈춥니다. 통과하지 못하면 종료 코드는 1입니다',

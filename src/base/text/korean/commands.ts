@@ -57,8 +57,8 @@ export const commandSentences = {
   '{0}: {1} of {2}': '{0}: {1}/{2}',
   'Records sent': '보낸 레코드',
   Working: '작업 중',
-  'kafka-lab: Kafka would have noticed a failure by now, but sleep has not moved this clock. {0}':
-    'kafka-lab: 실제 Kafka라면 이미 장애를 감지했겠지만, sleep이 이 시계를 움직이지 못했습니다. {0}',
-  'Begin the script with {0}, or wait with {1}, or use {2}':
-    '스크립트를 {0} 줄로 시작하거나, {1} 명령으로 기다리거나, {2} 명령으로 클러스터를 만드세요',
+  'the clock is live, so this script waits as long as on Kafka. To run it without waits, see {0}':
+    '시계가 live라서 이 스크립트는 Kafka에서와 같은 시간을 기다립니다. 기다리지 않고 실행하는 방법: {0}',
+  'kafka-lab: the cluster in {0} stays live, so sleep takes real time. To change that: kafka-lab clock manual':
+    'kafka-lab: {0}의 클러스터는 계속 live 시계를 쓰므로 sleep에 실제 시간이 걸립니다. 바꾸려면: kafka-lab clock manual',
 } as const;

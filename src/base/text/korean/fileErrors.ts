@@ -112,8 +112,6 @@ export const fileErrorSentences = {
     '따옴표와 반복문을 모두 닫고, 이어지는 줄은 "> "로 시작하세요',
   'This command ended the shell: {0}': '이 명령이 셸을 종료했습니다: {0}',
   'This command did not finish within {0} s: {1}': '이 명령이 {0}초 안에 끝나지 않았습니다: {1}',
-  'The clock is manual, so sleep does not move it. Use "clock: script" in the front matter, or --clock script in init':
-    '수동(manual) 시계는 sleep으로 진행되지 않습니다. front matter에 "clock: script"를 쓰거나 init에 --clock script를 쓰세요',
   '{0} is on a file system without shared memory mapping. Set KAFKA_LAB_HOME to a folder on a local disk':
     '{0}{이/가} 있는 파일 시스템은 공유 메모리 매핑을 지원하지 않습니다. KAFKA_LAB_HOME을 로컬 디스크의 폴더로 지정하세요',
   '{0} is on a file system that cannot lock files. Set KAFKA_LAB_HOME to a folder on a local disk':

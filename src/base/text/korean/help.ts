@@ -137,12 +137,11 @@ export const helpSentences = {
     'KRaft: 모든 브로커가 컨트롤러도 맡습니다 (process.roles=broker,controller)',
   'KRaft: you can add and remove voters (kraft.version 1, KIP-853)':
     'KRaft: 투표 노드를 추가하고 제거할 수 있습니다 (kraft.version 1, KIP-853)',
-  'make the output repeatable; the clock is then a script clock, and starts at a fixed time':
-    '같은 출력을 재현. 시계는 정해진 시각에서 시작하는 script 시계가 됨',
-  'live follows the wall clock; manual moves only when a command moves it; script also moves with sleep':
-    '실시간(live)은 실제 시계를 따르고, 수동(manual)은 명령으로만 진행합니다. 스크립트(script)는 sleep으로도 진행합니다',
-  'time zone of the output, such as Asia/Seoul; default: UTC with --seed, else your own':
-    '출력에 쓸 시간대(예: Asia/Seoul). 생략하면 --seed가 있을 때는 UTC, 없을 때는 내 시간대',
+  'fix the random choices, such as ids and the placement of replicas': 'ID와 레플리카 배치 같은 무작위 선택을 고정',
+  'live is real time; manual and script are simulated. Default: live, unless kafka-lab runs the script':
+    'live는 실제 시간, manual과 script는 둘 다 시뮬레이션 시계. 기본값: live(kafka-lab이 실행하는 스크립트에서는 시뮬레이션 시계)',
+  'time zone of the output, such as Asia/Seoul; default: UTC with a simulated clock, else your own':
+    '출력의 시간대(예: Asia/Seoul). 기본값: 시뮬레이션 시계에서는 UTC, 그 밖에는 현재 시간대',
   'add a line to server.properties of every broker; {id} is its id and {port} its port':
     '모든 브로커의 server.properties에 한 줄을 추가합니다. {id}는 브로커 ID로, {port}는 포트로 바뀝니다',
   'load a cluster that kafka-lab export wrote': 'kafka-lab export로 저장한 클러스터를 불러옵니다',

@@ -76,9 +76,7 @@ export const recordSentences = {
   '{0}. It learned the high watermark {1}': '{0}. 하이 워터마크 {1}{을/를} 전달받음',
 
   // The clock.
-  '{0} (script: it stands still, and sleep in a script moves it)':
-    '{0}, 스크립트(script): 멈춰 있으며 스크립트의 sleep으로 진행',
-  '{0} (manual: it stands still between commands)': '{0}, 수동(manual): 명령으로 진행할 때까지 멈춰 있음',
+  '{0} (simulated: it moves only when something waits)': '{0}, 시뮬레이션: 무언가 기다릴 때만 움직임',
   'This command no longer waits for a job that keeps working. Another run may give other results.':
     '쉬지 않고 실행 중인 작업이 있어 더 기다리지 않고 진행합니다. 다시 실행하면 결과가 달라질 수 있습니다.',
   'The parent of this job has ended, so its sleep may end early or late. Another run may give other results.':

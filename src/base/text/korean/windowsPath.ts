@@ -4,14 +4,14 @@ export const windowsPathSentences = {
     '출력을 실행할 셸. 기본값: 사용 중인 것으로 보이는 셸',
   'cmd exists only on Windows. Use --shell sh or --shell powershell':
     'cmd는 Windows에만 있습니다. --shell sh 또는 --shell powershell을 사용하세요',
-  'for a test script: sleep, date and timeout also use a script clock':
-    '테스트 스크립트용: sleep, date, timeout도 script 시계를 사용합니다',
+  'for a test script: sleep, date and timeout also use a simulated clock':
+    '테스트 스크립트용: sleep, date, timeout도 시뮬레이션 시계를 사용',
   'env --clock needs sh, bash or zsh, and does not work on Windows. Run your script with: kafka-lab shell FILE':
     'env --clock은 sh, bash, zsh에서만 동작하며 Windows는 지원하지 않습니다. 스크립트 실행 방법: kafka-lab shell FILE',
   'to let sleep move this clock in your own script, begin the script with:':
     '직접 작성한 스크립트의 sleep으로 이 시계를 진행하려면 스크립트 앞부분에 다음 줄을 넣으세요:',
-  'date cannot set a script clock. Use kafka-lab clock advance':
-    'date로는 script 시계를 설정할 수 없습니다. kafka-lab clock advance를 사용하세요',
+  'date cannot set a simulated clock. Use kafka-lab clock advance':
+    'date로는 시뮬레이션 시계를 맞출 수 없습니다. kafka-lab clock advance를 사용하세요',
   'rem Run it with: {0}': 'rem 실행 방법: {0}',
   '{0} contains a semicolon, so it cannot be on the PATH': '{0}에 세미콜론이 있어서 PATH에 넣을 수 없습니다',
   '{0} is not a script that kafka-lab wrote: move it away':

@@ -5,7 +5,6 @@ import { warnOfLoss } from '../command/hints/lossWarning';
 import { forLearner } from '../command/hints/promptWords';
 import { userTranslator } from '../command/language';
 import type { FormatOption } from '../command/printing/output';
-import { staleAnswerRefusal } from '../command/scripts/realSleep';
 import { type Check, checkResultJson, checkResultText, evaluateCheck, parseCheck } from './check';
 
 /** @throws CliUsageError */
@@ -26,8 +25,6 @@ export async function assertChecks(
   const translate = forLearner(context, userTranslator(context));
   const checks = parseChecks(texts);
   const session = context.open();
-  const refusal = session.hidesOverdueFailure && staleAnswerRefusal(context.streams);
-  if (refusal) throw new CliRefusal(refusal);
   const verdicts = session.read((view) => checks.map((check) => evaluateCheck(view, check)));
   const failed = verdicts.filter(({ passed }) => !passed);
   if (options.format === 'json') printEnvelope(context.print, 'assert', verdicts.map(checkResultJson));

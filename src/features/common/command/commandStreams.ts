@@ -1,13 +1,16 @@
+import { DeadlineReached } from '../../../base/deadline';
 import type { Translator } from '../../../base/text/phrase';
 import { currentHost } from '../../../host/host';
 import type { CommandState } from '../../../host/interfaces/processes';
 import { currentCommand } from '../../../host/process/commandState';
+import { killedExitCode } from '../../../host/process/exitCodes';
 import type { Streams } from '../../../host/terminal/streams';
-import { currentRecorder, openSessions } from '../../../storage/sessions/openSessions';
+import { currentRecorder, isReplayed, openSessions } from '../../../storage/sessions/openSessions';
 
 /**
  * Flushes the output and sleeps for `ms`, or until `isWoken` returns true. Returns an exit code if a signal ends the
  * sleep. The sleep starts before the flush, because a program that reads the output may send a signal immediately.
+ * @throws DeadlineReached after `kill -9` in the built-in shell, so that the command cannot clean up
  */
 export async function pause(
   streams: Streams,
@@ -25,6 +28,11 @@ export async function pause(
     if (ms <= 0) recorder?.beginWait();
     recorder?.noteSignal(exitCode);
     currentCommand().isSignalled = true;
+  }
+  // A link has a stretch after this signal only if the command has gone on.
+  if (exitCode === killedExitCode && !isReplayed()) {
+    for (const { runningMembers } of openSessions()) runningMembers.forgetOwnMembers();
+    throw new DeadlineReached(exitCode);
   }
   return exitCode;
 }

@@ -1,8 +1,10 @@
 import { shellQuote } from '../../../base/text/shell';
+import { unlessFailed } from '../../../base/unlessFailed';
 import { makeScratchFolderFor } from '../../../host/files/scratchFolder';
 import { currentHost, fileSystem } from '../../../host/host';
 import { join } from '../../../host/paths';
 import { currentCommand } from '../../../host/process/commandState';
+import { peekAtCluster } from '../../../storage/sessions/peekAtCluster';
 import { type CliContext, CliRefusal } from '../command/context';
 import { printHintLine } from '../command/hints/hint';
 import { requireInstalledTool } from '../command/installedTool';
@@ -57,6 +59,18 @@ export function printClockVariables(context: CliContext, shellId: number): void 
   if (zone) printCode(context, `export TZ=${shellQuote(zone)}`);
   // Without TZ, `date` shows the zone of the cluster that the script will create.
   else if (!fileSystem().exists(context.path)) printCode(context, 'unset TZ');
+  else if (hasLiveClock(context))
+    context.err(
+      localized(context, [
+        'kafka-lab: the cluster in {0} stays live, so sleep takes real time. To change that: kafka-lab clock manual',
+        context.home,
+      ]),
+    );
+}
+
+/** `env` must also work beside a cluster that does not open. */
+function hasLiveClock({ path }: CliContext): boolean {
+  return unlessFailed(() => peekAtCluster(path, (view) => view.meta('clockMode'))) === 'live';
 }
 
 /** Returns the folders for the PATH. */

@@ -91,6 +91,8 @@ const stretchSchema = object({
   from: optional(pipe(string(), check(isLocation))),
   terminal: mark,
   paced: mark,
+  realTime: mark,
+  unawaited: mark,
   gaveWay: optional(strictTuple([wholeNumber(0), wholeNumber(0, lastInstantMs)])),
   deadline: optional(deadlineSchema),
   random: optional(digits),

@@ -6,7 +6,7 @@ import { clusterFileIn } from '../../../storage/locations/clusterPaths';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { useReplayControl } from '../../../storage/sessions/openSessions';
 import type { RecordedJobs } from '../../../storage/sessions/replayControl';
-import type { Stretch } from '../../../storage/sessions/stretches';
+import type { PaceMark, Stretch } from '../../../storage/sessions/stretches';
 import type { CliContext } from '../../common/command/context';
 import { linkLimits } from './link';
 
@@ -43,7 +43,8 @@ export class ReplayWorld {
   /** The state of a command that sees nothing of the user's folder, environment and terminal. */
   newState(
     own: Partial<Pick<CommandState, 'readFile' | 'sleep'>> = {},
-    { from = '', paced, deadline }: Stretch = {},
+    { from = '', deadline }: Stretch = {},
+    marks: ReadonlySet<PaceMark> = new Set(),
     onTransaction: () => void = () => undefined,
     otherJobs?: RecordedJobs,
   ): CommandState {
@@ -52,7 +53,7 @@ export class ReplayWorld {
     const state: CommandState = { ...place, identity, workBudget, sleep: innerCommandState(place).sleep, ...own };
     state.timeLimit = deadline && { deadline };
     useReplayControl(state, {
-      isPaced: paced === true,
+      hasMark: (mark) => marks.has(mark),
       otherJobs,
       beginTransaction: () => {
         onTransaction();

@@ -6,7 +6,7 @@ import { Output } from '../../../host/terminal/output';
 import type { InputChunk, Streams } from '../../../host/terminal/streams';
 import { closeSessions, openSessions } from '../../../storage/sessions/openSessions';
 import type { RecordedJobs } from '../../../storage/sessions/replayControl';
-import type { Stretch } from '../../../storage/sessions/stretches';
+import { type PaceMark, paceMarks, type Stretch } from '../../../storage/sessions/stretches';
 import type { CliContext } from '../../common/command/context';
 import type { ReplayWorld } from './replayWorld';
 
@@ -19,6 +19,7 @@ const lineBreak = 0x0a;
 export class ReplayedCommand implements RecordedJobs {
   private readonly state: CommandState;
   private readonly files = new Map<string, Uint8Array>();
+  private readonly marks = new Set<PaceMark>();
   private input: Uint8Array = new Uint8Array();
   private hasInputEnded = false;
   private times: Stretch['times'] = [];
@@ -38,7 +39,7 @@ export class ReplayedCommand implements RecordedJobs {
       readFile: (path: string) => this.readFile(path),
       sleep: async (ms: number) => (ms > 0 ? this.wait() : void world.spend(1)),
     };
-    this.state = world.newState(command, firstStretch, () => this.beginTransaction(), this);
+    this.state = world.newState(command, firstStretch, this.marks, () => this.beginTransaction(), this);
   }
 
   /** Runs the command until it waits or ends. */
@@ -84,6 +85,7 @@ export class ReplayedCommand implements RecordedJobs {
     if (stretch.input !== undefined) this.input = concatBytes([this.input, bytesOfContent(stretch.input)]);
     this.hasInputEnded ||= stretch.end === true;
     for (const [path, content] of Object.entries(stretch.files ?? {})) this.files.set(path, bytesOfContent(content));
+    for (const mark of paceMarks) if (stretch[mark]) this.marks.add(mark);
     this.times = stretch.times;
     this.transactions = 0;
     this.gaveWay = stretch.gaveWay;

@@ -11,25 +11,21 @@ import { localized } from '../../common/command/language';
 import type { FormatOption } from '../../common/command/printing/output';
 import { clockDistanceHint } from './clockDistance';
 
-/** While a producer has unfinished records, a manual clock moves in steps of this time, ms. */
+/** While a producer has unfinished records, a simulated clock moves in steps of this time, ms. */
 const writerStepMs = 1000;
 /** Steps take real time. This many are enough for the default of delivery.timeout.ms. */
 const maxWriterSteps = 150;
 /** The longest wait for a producer after a step, in ms of real time. */
 const maxWriterWaitMs = 5000;
 
-const clockTexts = {
-  live: '{0} (live: it follows the wall clock)',
-  manual: '{0} (manual: it stands still between commands)',
-  script: '{0} (script: it stands still, and sleep in a script moves it)',
-} as const;
-
 /** `kafka-lab clock show` */
 export function showClock(context: CliContext, options: FormatOption): void {
   const session = context.open();
   const { mode, nowMs } = session.read((view) => ({ mode: session.clock().mode, nowMs: view.nowMs }));
+  const text =
+    mode === 'live' ? '{0} (live: it follows the wall clock)' : '{0} (simulated: it moves only when something waits)';
   if (options.format === 'json') printEnvelope(context.print, 'clock', { mode, nowMs });
-  else context.out(localized(context, [clockTexts[mode], timeText(nowMs)]));
+  else context.out(localized(context, [text, timeText(nowMs)]));
   const distance = clockDistanceHint(session.clock());
   if (distance) printHintLine(context.streams, localized(context, distance));
 }
@@ -37,6 +33,7 @@ export function showClock(context: CliContext, options: FormatOption): void {
 /** `kafka-lab clock advance` */
 export async function advanceClock(context: CliContext, ms: number): Promise<void> {
   const session = context.open();
+  session.waits.useRealTime(false);
   const hasWriters = session.clock().mode !== 'live' && Number.isFinite(session.waitingWriters.workedMs);
   const movesInSteps = hasWriters && !currentCommand().isInner && session.waits.beginPauses();
   const leftMs = movesInSteps ? await stepWhileWritersWait(context, session, ms) : ms;

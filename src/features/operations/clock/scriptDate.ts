@@ -88,7 +88,7 @@ async function runComputersDate(clock: ShellClock, args: readonly string[], stre
   const { options, operands } = parsed;
   if (options.has('s') || (!options.has('j') && operands.some((each) => options.has('f') || /^[\d.]+$/.test(each)))) {
     const translate = translatorFor(streams.language ?? 'en');
-    streams.output.printMessage(translate(['date cannot set a script clock. Use kafka-lab clock advance']));
+    streams.output.printMessage(translate(['date cannot set a simulated clock. Use kafka-lab clock advance']));
     return 1;
   }
   const translated =

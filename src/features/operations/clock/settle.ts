@@ -28,6 +28,7 @@ export async function settleCluster(context: CliContext, { until, limit }: Settl
   if (limit !== undefined && !until) throw new CliUsageError(['--limit needs --until']);
   const checks = until && parseChecks(until);
   const session = context.open();
+  session.waits.useRealTime(false);
   // In free play, the report of every change says what has happened.
   const tellsEvents = showsHints(context.streams) && !isFreePlay(context.streams);
   const start = tellsEvents && session.read((view) => [view.nowMs, view.past.nextOffset()] as const);

@@ -53,7 +53,7 @@ function cub(localize: Localize): Command {
       await context.runner.runWords({ ...context, channels }, words);
       const found = toText(output.bytes()).match(/^\S+ \(id: \d+ /gm)?.length ?? 0;
       if (found >= expected) return 0;
-      // A manual clock moves only while a client waits for an answer.
+      // A simulated clock moves only while a client waits for an answer.
       if (waitedMs >= seconds * 1000 || clockOf(context).nowMs >= untilMs) {
         printError(context, `${toText(errors.bytes())}Expected ${expected} brokers but found only ${found}.\n`);
         return 1;

@@ -5,6 +5,7 @@ import type { SystemError } from '../../../host/interfaces/files';
 import { join } from '../../../host/paths';
 import { currentCommand } from '../../../host/process/commandState';
 import { containerNameOf } from '../../../sim/model/addresses';
+import { hasStartingNode } from '../../../sim/model/scriptedNodes';
 import { NodeLogs } from '../../../sim/nodeLogs/nodeLogs';
 import { type LogFile, logFiles } from '../../../sim/nodeLogs/templates';
 import { readLogTexts } from '../../../sim/nodeLogs/texts';
@@ -19,6 +20,8 @@ import { printHint, type ScriptContext } from './scriptContext';
 
 // The folder `logs` of a Kafka home. As in Kafka, all servers append to one server.log.
 
+type LogWriter = Pick<ScriptContext, 'cli'>;
+
 /** Runs kafka-server-start, and adds the nodes' new lines to the log files. */
 export async function withHomeLog(
   script: ScriptContext,
@@ -29,10 +32,12 @@ export async function withHomeLog(
   if (!hasHome && operatorFolderOf(script.cli.path) === undefined) return run(script);
   const earlierLines = isDaemon && hasHome ? nodeLines(script)['server.log'] : undefined;
   let hasStarted = false;
-  // A script in the foreground first waits when its node has started.
+  // A script in the foreground pauses again and again. The log gets the lines up to the end of the start.
   const pause: ScriptContext['pause'] = (ms) => {
-    if (ms > 0 && !hasStarted) updateHomeLog(script);
-    hasStarted ||= ms > 0;
+    if (ms > 0 && !hasStarted) {
+      hasStarted = !script.cli.withCluster(script.cli.path, (session) => session.read(hasStartingNode));
+      updateHomeLog(script);
+    }
     return script.pause(ms);
   };
   const exitCode = await run({ ...script, pause });
@@ -41,18 +46,28 @@ export async function withHomeLog(
 }
 
 /** @param earlierLines the nodes' lines before a start with -daemon. The later ones become its console output */
-export function updateHomeLog(script: ScriptContext, earlierLines?: readonly string[]): void {
+export function updateHomeLog(script: LogWriter, earlierLines?: readonly string[]): void {
   closeSessions();
   writeBrokerLogs(script.cli, script.cli.path);
   inLogFolder(script, (folder) => {
     const lines = nodeLines(script);
-    for (const file of logFiles) {
-      const path = join(folder, file);
-      const written = fileSystem().exists(path) ? fileSystem().readText(path).split('\n') : [];
-      append(path, without(lines[file], written));
-    }
-    if (earlierLines) replace(join(folder, homeLogNames.kafka), without(lines['server.log'], earlierLines));
+    const consolePath = join(folder, homeLogNames.kafka);
+    asOnlyWriter(script, () => {
+      for (const file of logFiles) {
+        const path = join(folder, file);
+        const written = fileSystem().exists(path) ? fileSystem().readText(path).split('\n') : [];
+        const newLines = without(lines[file], written);
+        append(path, newLines);
+        if (file === 'server.log' && fileSystem().exists(consolePath)) append(consolePath, newLines);
+      }
+      if (earlierLines) replace(consolePath, without(lines['server.log'], earlierLines));
+    });
   });
+}
+
+/** Several servers may find the same new lines at once. The cluster's write lock lets only one of them append. */
+function asOnlyWriter({ cli }: LogWriter, write: () => void): void {
+  if (fileSystem().exists(cli.path)) cli.withCluster(cli.path, (session) => session.inOneTransaction(write));
 }
 
 /** Returns a function that prints a line of one ZooKeeper process, and writes it to the logs of a Kafka home. */
@@ -70,14 +85,15 @@ export function zooKeeperLog(script: ScriptContext, isDaemon: boolean): (line: s
   };
 }
 
-function kafkaHomeOf({ cli }: ScriptContext): string | undefined {
+/** Undefined if the servers' lines go to no file. */
+export function kafkaHomeOf({ cli }: LogWriter): string | undefined {
   if (isReplayed() || containerNameOf(clientLocation()) !== undefined) return undefined;
   if (operatorFolderOf(cli.path) !== undefined) return undefined;
   return kafkaHomeAround(currentCommand().folder) ?? kafkaHomeAround(cli.home);
 }
 
 /** Returns whether the logs were written. A server also starts if they cannot be written. */
-function inLogFolder(script: ScriptContext, write: (folder: string) => void): boolean {
+function inLogFolder(script: LogWriter, write: (folder: string) => void): boolean {
   const home = kafkaHomeOf(script);
   if (home === undefined) return false;
   const folder = join(home, 'logs');
@@ -103,7 +119,7 @@ function inLogFolder(script: ScriptContext, write: (folder: string) => void): bo
 const isEmpty = (folder: string): boolean => fileSystem().list(folder).every(isStrayFile);
 
 /** The lines of all nodes in each file, with their failed starts. */
-function nodeLines({ cli }: ScriptContext): Readonly<Record<LogFile, readonly string[]>> {
+function nodeLines({ cli }: LogWriter): Readonly<Record<LogFile, readonly string[]>> {
   const lines: Record<LogFile, string[]> = { 'server.log': [], 'controller.log': [], 'state-change.log': [] };
   closeSessions();
   // The cluster may have been destroyed under a script in the foreground.

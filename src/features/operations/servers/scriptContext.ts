@@ -1,3 +1,4 @@
+import { DeadlineReached } from '../../../base/deadline';
 import type { Message } from '../../../base/text/phrase';
 import type { CommandCause } from '../../../sim/model/causes';
 import { operatorFolderOf } from '../../../storage/locations/operatorFolder';
@@ -17,7 +18,7 @@ export interface ScriptContext {
 }
 
 /** Explains a result. Only a terminal gets the text, so that scripts get exactly what Kafka prints. */
-export function printHint({ cli }: ScriptContext, hint: Message): void {
+export function printHint({ cli }: Pick<ScriptContext, 'cli'>, hint: Message): void {
   // An operator must find the reason in the broker's log.
   if (operatorFolderOf(cli.path) !== undefined) return;
   printHintLine(cli.streams, localized(cli, hint));
@@ -33,3 +34,11 @@ export function refuse({ cli }: ScriptContext, reason: Message): number {
 
 /** The time between two checks of the cluster by a script in the foreground, ms. */
 export const pollMs = 200;
+
+/** The pause between two such checks. In the built-in shell, it also returns the exit code of `kill -9`. */
+export function pauseInForeground(script: ScriptContext): Promise<number | undefined> {
+  return script.pause(pollMs).catch((error: unknown) => {
+    if (error instanceof DeadlineReached) return error.signal;
+    throw error;
+  });
+}

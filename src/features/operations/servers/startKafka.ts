@@ -2,16 +2,16 @@ import type { JavaException } from '../../../base/jvm/exception';
 import { offering, verbatim } from '../../../base/text/phrase';
 import { runWaiting } from '../../../base/waiting';
 import { currentCommand } from '../../../host/process/commandState';
-import { signalExitCodes } from '../../../host/process/exitCodes';
+import { killedExitCode, signalExitCodes } from '../../../host/process/exitCodes';
 import type { KafkaStart } from '../../../kafka/tools/servers/servers';
-import { type Refusal, refused } from '../../../sim/cluster/nodes';
+import { killNode, type Refusal, refused } from '../../../sim/cluster/nodes';
 import { describedNode } from '../../../sim/cluster/servers/describedNode';
 import { otherClusterOf } from '../../../sim/cluster/servers/freshStart';
 import { startFromFile } from '../../../sim/cluster/servers/startFromFile';
-import { clashWithOldProcess } from '../../../sim/cluster/servers/startProblems';
 import { storeFailedStart } from '../../../sim/cluster/zookeeper/dataLoss';
 import { hasProcess } from '../../../sim/model/liveness';
 import { allDirsOf, metadataDirOf } from '../../../sim/model/logDirs';
+import { noteSlowStart } from '../../../sim/model/scriptedNodes';
 import type { NodeDescription } from '../../../sim/model/storage';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../sim/model/turn';
@@ -32,13 +32,12 @@ import { readerOf } from '../../views/logs';
 import { waitForOtherServer, waitTimeoutMs } from './awaitedServer';
 import { machineOfStart } from './brokerLogs';
 import { keepEarlyBroker } from './earlyBrokers';
-import { takeStoppingIds } from './hastyRestart';
+import { leavePending } from './pendingServers';
 import { switchCluster } from './replaceCluster';
-import { pollMs, printHint, refuse, type ScriptContext } from './scriptContext';
+import { pauseInForeground, printHint, refuse, type ScriptContext } from './scriptContext';
 import { showAsStarted, tieToScript } from './signals';
-import { shutDown } from './stopKafka';
-
-const killedExitCode = 137;
+import { shutDown, signalNodes } from './stopKafka';
+import { returnsAtOnce } from './unawaited';
 
 /** kafka-server-start. In the foreground it prints the node's server.log until the node's process ends. */
 export async function startKafka(script: ScriptContext, start: KafkaStart): Promise<number> {
@@ -56,7 +55,8 @@ export async function startKafka(script: ScriptContext, start: KafkaStart): Prom
   const described = () => session.read((view) => describedNode(view, properties));
   noticeRemovedDirs(cli, script.cause, session, ({ path }) => allDirsOf(described()).includes(path));
   const before = session.read((view) => view.past.lastOffset());
-  const { node, refusal } = startProcess(script, session, start, properties);
+  const isSlow = returnsAtOnce(session);
+  const { node, refusal } = startProcess(script, session, start, { properties, isSlow });
   if (refusal && !refusal.failure) return refuse(script, ['{0}: {1}', file, refusal.message]);
   // These failures are logged with the node's own disks. All others belong to a process that owns nothing.
   const usesOwnDisks = refusal?.failure?.reason === 'full-disk' || refusal?.failure?.reason === 'failed-dirs';
@@ -82,7 +82,10 @@ export async function startKafka(script: ScriptContext, start: KafkaStart): Prom
   }
   // The next command may bring ZooKeeper back, before the broker gives up.
   if (zooKeeperOutage(session.view)) hintAtWait(script, session.view, node);
-  else await waitForStart(script, session, node.id);
+  else if (isSlow && isDaemon) leavePending(script, session, { change: 'start', ids: [node.id] });
+  // In real time, a signal must reach the node during its start too. So the script follows the log at once.
+  else if (!isSlow || session.clock().mode !== 'live' || currentCommand().isInner)
+    await waitForStart(script, session, node.id);
   if (!log) {
     hintAtKill(script, session, node, before);
     return 0;
@@ -155,19 +158,17 @@ class RolledBack extends Error {
 }
 
 function startProcess(
-  { cli, cause }: ScriptContext,
+  { cause }: ScriptContext,
   session: ClusterSession,
   { file, settings }: KafkaStart,
-  properties: ReadonlyMap<string, string>,
+  { properties, isSlow }: { readonly properties: ReadonlyMap<string, string>; readonly isSlow: boolean },
 ): StartResult {
-  const stoppingIds = takeStoppingIds(cli);
   try {
     return session.change(cause, (turn) => {
       const node = describedNode(turn, properties);
-      const clash = settings.ok && stoppingIds.includes(node.id) ? clashWithOldProcess(turn, node) : undefined;
-      if (clash) throw new RolledBack({ node, refusal: clash });
       const refusal = settings.ok ? startFromFile(turn, node, file) : unreadableSettings(settings.error);
       if (refusal) throw new RolledBack({ node, refusal });
+      if (isSlow) noteSlowStart(turn, node.id);
       return { node };
     });
   } catch (error) {
@@ -250,12 +251,13 @@ async function runInForeground(script: ScriptContext, id: number, log: ConsoleLo
   const printNewLines = () => cli.withCluster(cli.path, (session) => session.read((view) => log.printNewLines(view)));
   while (log.exitCode === undefined) {
     noteSignOfLife(cli.path, id);
-    const signalExitCode = await script.pause(pollMs);
+    const signalExitCode = await pauseInForeground(script);
     printNewLines();
     if (signalExitCode === undefined || log.exitCode !== undefined) continue;
     // A server under nohup outlives its terminal. Node cannot detect nohup, but nohup always redirects the output.
     if (signalExitCode === signalExitCodes.SIGHUP && !script.hasTerminal) return signalExitCode;
-    await shutDown(script, cli.open(), [id]);
+    if (signalExitCode === killedExitCode) signalNodes(script, cli.open(), [id], killNode);
+    else await shutDown(script, cli.open(), [id]);
     closeSessions();
     printNewLines();
     return signalExitCode;

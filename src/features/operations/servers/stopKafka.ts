@@ -1,14 +1,18 @@
+import { untilDeadline } from '../../../base/deadline';
+import { storedWords } from '../../../base/secrets/storedWords';
 import { runWaiting } from '../../../base/waiting';
-import { killNode, pauseNode, type Refusal, resumeNode, stopNode } from '../../../sim/cluster/nodes';
+import { killNode, pauseNode, type Refusal, resumeNode, shutdownWaitMs, stopNode } from '../../../sim/cluster/nodes';
 import type { ClusterNode } from '../../../sim/model/cluster';
 import { hasProcess, isBroker, isController } from '../../../sim/model/liveness';
+import { noteSignal } from '../../../sim/model/scriptedNodes';
 import type { Turn } from '../../../sim/model/turn';
 import { leadsPartitions, waitForShutdown } from '../../../sim/operations/nodes';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { takeEarlyBrokers } from './earlyBrokers';
-import { noteStoppingIds } from './hastyRestart';
+import { leavePending } from './pendingServers';
 import { printHint, refuse, type ScriptContext } from './scriptContext';
 import { chosenSignal } from './signals';
+import { returnsAtOnce } from './unawaited';
 
 type NodeAction = (turn: Turn, node: ClusterNode) => Refusal | undefined;
 
@@ -34,20 +38,35 @@ export async function stopKafka(
     signalNodes(script, session, ids, nodeActions[signal.value]);
     return 0;
   }
-  await shutDown(script, session, ids);
-  noteStoppingIds(script.cli, ids);
+  if (ids.length > 0 && returnsAtOnce(session)) {
+    signalNodes(script, session, ids, (turn, node) => stopLater(turn, node, script.cause.words));
+    leavePending(script, session, { change: 'stop', ids });
+  } else await shutDown(script, session, ids);
   return 0;
 }
 
-/** Stops nodes cleanly, and moves the clock until they have stopped. */
+/** A frozen node ignores the signal, and a broker without a controller has a longer wait of its own. */
+function stopLater(turn: Turn, node: ClusterNode, words: readonly string[]): Refusal | undefined {
+  if (node.process !== 'running' || shutdownWaitMs(turn, node) > 0) return stopNode(turn, node);
+  noteSignal(turn, node.id, storedWords(words));
+  return undefined;
+}
+
+/** Stops nodes cleanly, and waits until they have stopped. */
 export async function shutDown(script: ScriptContext, session: ClusterSession, ids: readonly number[]): Promise<void> {
   if (ids.length === 0) return;
   const leaderIds = session.read((view) => ids.filter((id) => leadsPartitions(view, id)));
   signalNodes(script, session, ids, stopNode);
-  await runWaiting(waitForShutdown(session, leaderIds, ids));
+  // A script in the foreground has got a signal, and so cannot sleep any more.
+  await runWaiting(untilDeadline(() => waitForShutdown(session, leaderIds, ids)));
 }
 
-function signalNodes(script: ScriptContext, session: ClusterSession, ids: readonly number[], action: NodeAction): void {
+export function signalNodes(
+  script: ScriptContext,
+  session: ClusterSession,
+  ids: readonly number[],
+  action: NodeAction,
+): void {
   const refusals = session.change(script.cause, (turn) => ids.map((id) => action(turn, turn.node(id)!)));
   for (const refusal of refusals) if (refusal) printHint(script, refusal.message);
 }

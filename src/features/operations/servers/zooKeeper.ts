@@ -3,7 +3,7 @@ import { err, ok, type Result } from '../../../base/result';
 import { logLine } from '../../../base/text/logLine';
 import { type Message, verbatim } from '../../../base/text/phrase';
 import { currentCommand } from '../../../host/process/commandState';
-import { signalExitCodes } from '../../../host/process/exitCodes';
+import { killedExitCode, signalExitCodes } from '../../../host/process/exitCodes';
 import type { ZooKeeperStart } from '../../../kafka/tools/servers/servers';
 import type { OtherCluster } from '../../../sim/cluster/servers/freshStart';
 import { otherModeMessage } from '../../../sim/cluster/servers/startProblems';
@@ -30,9 +30,10 @@ import { closeSessions } from '../../../storage/sessions/openSessions';
 import { takeEarlyBrokers } from './earlyBrokers';
 import { updateHomeLog, withHomeLog, zooKeeperLog } from './homeLogs';
 import { isEmptyCluster, switchCluster } from './replaceCluster';
-import { pollMs, printHint, refuse, type ScriptContext } from './scriptContext';
+import { pauseInForeground, printHint, refuse, type ScriptContext } from './scriptContext';
 import { chosenSignal, showAsStarted, tieToScript } from './signals';
 import { startKafka, waitForStart } from './startKafka';
+import { returnsAtOnce } from './unawaited';
 
 const isRunning = (view: ClusterView): boolean => isZooKeeperAt(view, zooKeeperPort);
 
@@ -121,7 +122,7 @@ function startProcess(
 }
 
 async function waitForBrokers(script: ScriptContext, session: ClusterSession, dataDir: string): Promise<void> {
-  await waitForStart(script, session);
+  if (!returnsAtOnce(session)) await waitForStart(script, session);
   if (isZooKeeperEmptied(session.view))
     printHint(script, ['{0} lacks the data of the running brokers, so ZooKeeper refuses them', dataDir]);
   updateHomeLog(script);
@@ -149,12 +150,13 @@ async function runInForeground(script: ScriptContext, start: string): Promise<nu
   };
   for (;;) {
     noteSignOfLife(cli.path, 'zookeeper');
-    const signalExitCode = await script.pause(pollMs);
+    const signalExitCode = await pauseInForeground(script);
     const exitCode = cli.withCluster(cli.path, (session) => session.read(exitCodeIn));
     if (exitCode !== undefined) return exitCode;
     if (signalExitCode === undefined) continue;
     // As for a broker, the end of the terminal does not stop a server under nohup.
-    if (signalExitCode !== signalExitCodes.SIGHUP || script.hasTerminal) stopZooKeeper(script, ok('stop'));
+    if (signalExitCode !== signalExitCodes.SIGHUP || script.hasTerminal)
+      stopZooKeeper(script, ok(signalExitCode === killedExitCode ? 'kill' : 'stop'));
     return signalExitCode;
   }
 }

@@ -10,7 +10,7 @@ import { controllerOf } from '../../../sim/cluster/controllers';
 import { fillPlaceholders } from '../../../sim/cluster/newNodes';
 import { maxNodeId } from '../../../sim/model/nodeIds';
 import { createCluster, type NewCluster, requireUsablePath } from '../../../storage/files/createCluster';
-import { type ClockMode, seededStartMs } from '../../../storage/sessions/clock';
+import { type ClockMode, simulatedStartMs } from '../../../storage/sessions/clock';
 import { newClusterPath, requireNoLabHere } from '../../common/command/arguments/clusterPath';
 import { type CliContext, CliUsageError, causeOf } from '../../common/command/context';
 import { ShownCommands } from '../../common/command/hints/shownCommands';
@@ -25,6 +25,7 @@ import { readOriginal, requireReachableSources } from '../../otherClusters/copie
 import type { SavedCluster } from '../../otherClusters/copies/savedCluster';
 import { importCluster } from '../snapshots/transfer';
 import { askForCluster } from './askForCluster';
+import { defaultClock } from './defaultClock';
 import { createKafkaHome, printKafkaHome, requireRoomForKafkaHome } from './kafkaHome';
 
 export interface InitOptions {
@@ -116,22 +117,21 @@ function checkQuorumOptions({ profile, controllers, combined, dynamicQuorum }: I
 }
 
 const randomSeedBytes = 6;
+/** The seed of a cluster with a simulated clock, unless the user gives one. */
+const fixedSeed = 7n;
 
 function clusterBasics(
   context: CliContext,
   options: InitOptions,
 ): Pick<NewCluster, 'seed' | 'clock' | 'timeZone' | 'startMs' | 'hostNames'> {
-  const isSeeded = options.seed !== undefined;
-  const usualClock = isSeeded ? 'script' : 'live';
-  return {
-    seed: options.seed ?? BigInt(unseededRandom(256 ** randomSeedBytes)),
-    // A copy describes one moment. With a clock that moves, its reassignments would finish by themselves.
-    clock: options.clock ?? (options.like ? 'manual' : usualClock),
-    // The same seed and commands must give the same bytes in every time zone.
-    timeZone: options.timeZone ?? (isSeeded ? 'UTC' : undefined),
-    hostNames: options.hostName,
-    startMs: isSeeded ? seededStartMs : context.wallClock(),
-  };
+  // A copy describes one moment. With a clock that moves, its reassignments would finish by themselves.
+  const clock = options.clock ?? (options.like ? 'manual' : defaultClock());
+  const { seed, timeZone, hostName: hostNames } = options;
+  // Each run must give the same bytes, in every time zone.
+  if (clock !== 'live')
+    return { seed: seed ?? fixedSeed, clock, timeZone: timeZone ?? 'UTC', hostNames, startMs: simulatedStartMs };
+  const randomSeed = BigInt(unseededRandom(256 ** randomSeedBytes));
+  return { seed: seed ?? randomSeed, clock, timeZone, hostNames, startMs: context.wallClock() };
 }
 
 /** @param toCopy the real cluster that `--like` has read */

@@ -93,6 +93,7 @@ export function createTestCluster(support: Support, options: ClusterOptions, war
       throw new PhraseError(verbatim(`kafka-lab init: ${stderr.trimEnd()}`));
     }
     if (stderr !== '') warn(stderr.trimEnd());
+    cluster.initOfUnusedCluster = initArguments(options);
     return cluster;
   });
 }
@@ -114,6 +115,8 @@ class TestCluster implements ClusterMethods {
   private programs: ProgramEnvironment | undefined;
   private computer: SimulatedComputer | undefined;
   private isRunning = false;
+  /** The arguments that have created the cluster, until a command or a program may have used it. */
+  initOfUnusedCluster: readonly string[] | undefined;
   /** Resolves when all calls so far have ended. */
   private queue: Promise<unknown> = Promise.resolve();
   private closing: Promise<void> | undefined;
@@ -244,7 +247,8 @@ class TestCluster implements ClusterMethods {
     this.computer ??= testComputer(this.folder, this.keptFile);
     const { processes } = currentHost();
     const outside = this.stateIn({ folder: this.folder, environment: {} }, undefined);
-    const runCall = async (call: Call, streams: Streams) => {
+    const runCall = async (written: Call, streams: Streams) => {
+      const call = this.withOwnInit(written);
       processes.runWithState(outside, () => this.prepareFile(call));
       const exitCode = await this.support.runAsProgram(call.name, call.argv, streams);
       await processes.runWithState(outside, () => this.ports?.update());
@@ -255,11 +259,20 @@ class TestCluster implements ClusterMethods {
 
   /** Closes the cluster's file if the call needs it for itself. A server that starts in a new directory replaces it. */
   private prepareFile({ name, argv }: Call): void {
+    this.initOfUnusedCluster = undefined;
     const startsServer = name.includes('-server-start') || (dockerNames.includes(name) && argv.includes('up'));
     const isOurs = name === 'kafka-lab' || dockerNames.includes(name);
     if (!startsServer && !(isOurs && replacesFile.test(argv.join(' ')))) return;
     this.ports?.releaseFile();
     this.keptFile.release();
+  }
+
+  /** A plain script begins with `init`. It replaces an unused cluster, and adds its options to those of the test. */
+  private withOwnInit(call: Call): Call {
+    const [command, ...options] = call.argv;
+    const isPlainInit = call.name === 'kafka-lab' && command === 'init' && !options.includes('--force');
+    if (!isPlainInit || !this.initOfUnusedCluster || this.programs || this.ports) return call;
+    return { ...call, argv: [...this.initOfUnusedCluster, ...options, '--force'] };
   }
 
   /** The temporary folder has another name in every run. */

@@ -11,7 +11,7 @@ export type Language = 'en' | 'ko';
 export interface ClusterOptions {
   /** Kafka's version and mode, such as '2.8-zk' or '4.3-kraft'. */
   readonly profile?: Profile;
-  /** Makes the output the same in every run. The clock is then a script clock, and starts at a fixed time. */
+  /** Fixes the random choices, such as ids and the placement of replicas. Default: 7, unless the clock is live. */
   readonly seed?: number | bigint;
   /** The number of brokers. Default: 3. */
   readonly brokers?: number;
@@ -26,11 +26,11 @@ export interface ClusterOptions {
   /** KRaft: voters can be added and removed. */
   readonly dynamicQuorum?: boolean;
   /**
-   * A live clock follows the wall clock. A manual clock moves only when a command moves it. A script clock is a manual
-   * one that `sleep` moves and `date` shows, also in a real bash with `env`.
+   * A live clock follows the wall clock. 'manual' and 'script' both select the simulated clock, which is the default.
+   * It moves only when something waits, so each run gives the same output.
    */
   readonly clock?: 'live' | 'manual' | 'script';
-  /** The time zone of the output, such as 'Asia/Seoul'. Default: UTC with a seed, else your own. */
+  /** The time zone of the output, such as 'Asia/Seoul'. Default: UTC, or your own with a live clock. */
   readonly timeZone?: string;
   /** Further names for this computer, as in /etc/hosts. The simulated tools and brokers resolve them. */
   readonly hostName?: string | readonly string[];

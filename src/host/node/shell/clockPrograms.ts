@@ -18,11 +18,11 @@ import { TurnQueue } from './turnQueue';
 
 /** It is beside our `sleep` and `date`, and has their files. */
 const folderName = '.kafka-lab-clock';
-/** This file names a working directory and a KAFKA_LAB_HOME without a script clock. It saves the start of Node. */
+/** This file names a working directory and a KAFKA_LAB_HOME without a simulated clock. It saves the start of Node. */
 const otherClockName = 'other-clock';
 
 /**
- * Puts `sleep`, `date` and `timeout` into a folder of the PATH. Without a script clock, they become the computer's.
+ * Puts `sleep`, `date` and `timeout` into a folder of the PATH. Without a simulated clock, they become the computer's.
  * @param launcher starts kafka-lab
  * @param id the process of the script's owner
  * @param runsTools the owner runs the script's tools, so it is a part of the script
@@ -74,6 +74,7 @@ export function scriptOnPath(path: string): BashScript | undefined {
     return { close: () => files.withdraw() };
   };
   return {
+    ownerId: owner.id,
     forgetClockMode: () => unlessFailed(() => removeIfExists(join(folder, otherClockName))),
     newSleeper: (nowMs, noteRealTime) => new Sleeper(newQueue(), nowMs, noteRealTime),
     letJobsWork: (state) => letJobsWork(newQueue(), state),

@@ -3,7 +3,7 @@ import { commandIn } from './ownCommands';
 import { Stillness } from './stillness';
 import type { TurnQueue } from './turnQueue';
 
-// A job has started when its processes are still. With a script clock, each command waits for that. With another
+// A job has started when its processes are still. With a simulated clock, each command waits for that. With another
 // clock, only a tool that finds no server does.
 
 const serverPollMs = 50;

@@ -18,13 +18,13 @@ import type { CommandState } from '../../interfaces/processes';
 import type { StubCall } from '../../interfaces/shell';
 import { localeLanguage } from '../../process/commandState';
 import { dockerNames } from '../../process/dockerNames';
-import { signalExitCodes } from '../../process/exitCodes';
+import { killedExitCode, signalExitCodes } from '../../process/exitCodes';
 import { Output } from '../../terminal/output';
 import type { InputChunk, Streams } from '../../terminal/streams';
+import { callerOf, jobIdVariable } from '../caller';
 import { processIdentity, sleepSync } from '../runningProcess';
 import { pollEvents } from '../signals';
 import { mayHaveReader } from '../terminal/processStreams';
-import { scriptCalling } from './callingScript';
 
 // A shell function would be faster than a stub, but `set -x`, traps, `kill` and `xargs` would not treat it as a
 // program.
@@ -48,6 +48,7 @@ _kl_at=$_kl_folder/call/$$ _kl_foreground= _kl_output= _kl_input=pipe _kl_order=
 
 # A background job must be a process that others can stop or kill. Only such a job cannot trap SIGINT.
 trap '_kl_foreground=1' INT; kill -INT $$; trap - INT
+[ "$_kl_foreground" ] || export ${jobIdVariable}=$$
 if [ -t 1 ]; then [ -t 0 ] || _kl_output=terminal
 elif [ -p /dev/stdout ] || [ -S /dev/stdout ]; then _kl_output=pipe
 elif [ -f /dev/stdout ] || [ /dev/stdout -ef /dev/null ]; then _kl_output=file
@@ -89,7 +90,6 @@ const startUpMs = 100;
 /** How often a sleeping command checks whether it should wake up, ms. */
 const pollMs = 10;
 const chunkBytes = 1 << 16;
-const killedExitCode = 137;
 
 /** The connection to a running stub. Each order waits for its reply, so a slow reader slows the command down. */
 export class ToolStub {
@@ -156,7 +156,7 @@ export class ToolStub {
       folder,
       environment,
       identity: processIdentity(processId),
-      callingScript: () => scriptCalling(processId),
+      caller: () => callerOf(processId, environment),
       ownsProcess: true,
       sleep: (ms, shouldWake) => this.sleep(ms, shouldWake),
     };

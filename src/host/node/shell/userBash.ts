@@ -9,6 +9,7 @@ import { shellQuote } from '../../../base/text/shell';
 import { unlessFailed } from '../../../base/unlessFailed';
 import type { PromptShell, Script, ShellTools } from '../../interfaces/shell';
 import { signalExitCodes } from '../../process/exitCodes';
+import { promptIdVariable } from '../caller';
 import { removeTree } from '../removal';
 import { announceBashLine } from './clockPrograms';
 import { writeRefusingStandIns } from './refusingStandIns';
@@ -197,6 +198,7 @@ export class PromptBash implements PromptShell {
       const bash = new PromptBash(tools, server);
       // Commands that run in this process must see the PATH of bash, to know which program a tool's name starts.
       process.env.PATH = pathWith(server);
+      process.env[promptIdVariable] = `${process.pid}`;
       const ignore = () => undefined;
       const leave = (signal: NodeJS.Signals) => {
         removeTree(server.folder);

@@ -11,7 +11,7 @@ import { CommandError, onFile, Unsupported, usageExitCode } from '../errors';
 import { runText } from '../parse';
 import { deviceOf } from '../redirections';
 import { hasFolder, hostPath, searchFolders } from '../shellPaths';
-import { beginScript, newState, type ShellState, showScriptText } from '../shellState';
+import { beginScript, newState, type ShellState } from '../shellState';
 import { runToEnd } from '../subshell';
 import { parseOptions } from './options';
 import { applyOptions } from './settings';
@@ -116,7 +116,6 @@ async function bash(caller: Context, args: readonly string[]): Promise<number> {
     state.scriptName = 'bash';
   }
   state.parameters = words;
-  showScriptText(state, text);
   return runToEnd(context, () => runText(context, text));
 }
 

@@ -101,6 +101,7 @@ function* consume(
 ): PausingWork<ConsumeResult> {
   const { clock } = context.environment;
   // A person may write the records in another terminal.
+  if (timeoutMs) context.useRealTime();
   const isLive = !!timeoutMs && context.isTerminal && context.beginPacing(/* needsEvenRate */ false) === 'real-time';
   const isOldLink = !!timeoutMs && !isLive && context.replaysScriptPauses();
   const pollMs = isLive ? 0 : (timeoutMs ?? 0);

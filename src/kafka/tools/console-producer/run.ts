@@ -18,7 +18,7 @@ const pollMs = 100;
 /** If all records are sent, the tool polls the producer again after this real time. New input ends the wait. */
 const idleMs = 1000;
 /**
- * With a manual clock, a pipe counts as a file until it is quiet for this real time. So a script that keeps writing
+ * With a simulated clock, a pipe counts as a file until it is quiet for this real time. So a script that keeps writing
  * gets the same batches and times in each run, however its bytes arrive.
  */
 const quietPipeMs = 1000;
@@ -126,7 +126,7 @@ function* sendLines(
   }
 }
 
-/** Like `waitForInput`, under a script clock. The records are sent before the clock moves, or after their linger. */
+/** Like `waitForInput`, under a simulated clock. The records are sent before the clock moves, or after their linger. */
 function* waitInScript(
   script: ScriptInput,
   producer: ProducerClient,
@@ -174,8 +174,8 @@ function* waitForInput(
 }
 
 /**
- * Tries to send the unsent records. Returns whether all are sent. With a manual clock, it moves the clock by the retry
- * backoff, because nothing else would move it.
+ * Tries to send the unsent records. Returns whether all are sent. With a simulated clock, it moves the clock by the
+ * retry backoff, because nothing else would move it.
  */
 function* pollOnce(
   context: ToolContext,

@@ -33,7 +33,7 @@ const rateColumns =
 
 /**
  * kafka-consumer-perf-test (kafka.tools.ConsumerPerformance in 2.8, org.apache.kafka.tools.ConsumerPerformance later).
- * Reading takes no time here. A wait moves a manual clock, and takes real time with a live one.
+ * Reading takes no time here. A wait moves a simulated clock, and takes real time with a live one.
  */
 export const consumerPerfTest: Tool = (context) => {
   const randomGroup = `perf-consumer-${context.environment.random.nextInt(100_000)}`;

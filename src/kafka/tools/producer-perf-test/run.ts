@@ -36,7 +36,7 @@ const maxRequestBytes = 104857600;
 
 /**
  * kafka-producer-perf-test (org.apache.kafka.tools.ProducerPerformance). Sending takes no simulated time, unless a
- * fault delays the network. With --throughput the tool waits in real time, or moves a manual clock.
+ * fault delays the network. With --throughput the tool waits in real time, or moves a simulated clock.
  */
 export const producerPerfTest: Tool = (context) =>
   runCommand(

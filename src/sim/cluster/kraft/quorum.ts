@@ -4,6 +4,7 @@ import { type ActiveController, type ClusterNode, noLeader } from '../../model/c
 import { isLinked } from '../../model/linkedNodes';
 import { hasProcess, isController, listedVoterIds } from '../../model/liveness';
 import type { VotersRecord } from '../../model/records';
+import { earliestJoinMs } from '../../model/scriptedNodes';
 import type { QuorumVoter } from '../../model/storage';
 import type { ClusterView, QuorumControl, Turn } from '../../model/turn';
 import { writeBootstrapRecords } from './bootstrap';
@@ -148,7 +149,12 @@ function nextElectionMs(view: ClusterView): number | null {
   // If the old leader is reachable, the election waits until that leader resigns. Otherwise the followers time out.
   const isLastLeaderReachable = isLastLeaderRunning(view) && isFollowedByMajority(view, voters(view), active.id);
   const timeoutMs = isLastLeaderReachable ? checkQuorumTimeoutMs(view) : fetchTimeoutMs(view);
-  return Math.max(lostMs + timeoutMs, startedMs > lostMs ? startedMs + startUpMs : 0);
+  // The first voters that are ready make the majority.
+  const joinTimes = voters(view)
+    .filter(isRunning)
+    .map((voter) => earliestJoinMs(view, voter));
+  const readyMs = joinTimes.sort((a, b) => a - b)[Math.floor(voters(view).length / 2)] ?? 0;
+  return Math.max(lostMs + timeoutMs, startedMs > lostMs ? startedMs + startUpMs : 0, readyMs);
 }
 
 /**

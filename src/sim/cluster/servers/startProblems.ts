@@ -8,7 +8,7 @@ import type { ClusterNode } from '../../model/cluster';
 import { projectOf } from '../../model/containers';
 import { controllerListener, listenersIn } from '../../model/listeners';
 import { hasProcess, isBroker, isController } from '../../model/liveness';
-import { allDirsOf, metadataDirOf } from '../../model/logDirs';
+import { allDirsOf, logDirsOf, metadataDirOf } from '../../model/logDirs';
 import { withOldAddresses } from '../../model/oldAddresses';
 import {
   controllerPort,
@@ -18,6 +18,7 @@ import {
   processAtPort,
   zooKeeperPort,
 } from '../../model/ports';
+import { isSignalled } from '../../model/scriptedNodes';
 import type { NodeDescription } from '../../model/storage';
 import type { ClusterView } from '../../model/turn';
 import { zooKeeperOutage } from '../../model/zooKeeperState';
@@ -139,7 +140,9 @@ function kraftProblem(view: ClusterView, node: NodeDescription, file: string): R
   if (storage && !storage.isOtherCluster)
     return refused(['{0} {1}', storage.message, advice()], { reason: 'wrong-storage', message: storage.message });
   const problem =
-    controllerPortProblem(view, node) ?? (isFirst ? firstNodeProblem(view, node) : quorumProblem(view, node));
+    metadataLockProblem(view, node) ??
+    controllerPortProblem(view, node) ??
+    (isFirst ? firstNodeProblem(view, node) : quorumProblem(view, node));
   if (problem || !storage) return problem;
   const refusal = refused(['{0} {1}', storage.message, advice()], { reason: 'other-cluster' });
   // While no node runs, a controller may still begin the cluster for which the broker was formatted.
@@ -152,21 +155,32 @@ function controllerPortProblem(view: ClusterView, node: NodeDescription): Refusa
   const listener = isController(node) ? controllerListener(node.properties) : undefined;
   const owner = listener && processAtPort(view, listener.port, view.nodes().filter(hasProcess));
   if (!listener || !owner) return undefined;
-  return refused(['port {0} is taken by {1}', listener.port, owner], { reason: 'controller-port-taken', listener });
+  const message: Message = isSignalled(view, node.id)
+    ? stillRuns(view, view.node(node.id)!)
+    : ['port {0} is taken by {1}', listener.port, owner];
+  return refused(message, { reason: 'controller-port-taken', listener });
 }
 
-/** How a start fails while the node's old process is still shutting down. That process has its ports and its locks. */
-export function clashWithOldProcess(view: ClusterView, node: NodeDescription): Refusal | undefined {
+/**
+ * KafkaRaftManager locks the metadata directory before any port is open, unless the broker's LogManager locks it later
+ * with the other log directories.
+ */
+function metadataLockProblem(view: ClusterView, node: NodeDescription): Refusal | undefined {
+  const dir = metadataDirOf(node)!;
   const old = view.node(node.id);
-  if (!old || hasProcess(old) || checkNodeFile(catalogOf(view), node.properties)) return undefined;
-  const message: Message = [
-    'the old process of {0} was still shutting down. kafka-server-stop only sends a signal, so wait for its end',
-    nodePhrase(old.role, old.id),
-  ];
-  const listener = isController(node) ? controllerListener(node.properties) : undefined;
-  if (listener) return refused(message, { reason: 'controller-port-taken', listener });
-  const dir = allDirsOf(node).find((each) => allDirsOf(old).includes(each));
-  return dir === undefined ? undefined : refused(message, { reason: 'dir-locked', dir });
+  if (!old || !hasProcess(old) || metadataDirOf(old) !== dir) return undefined;
+  return isBroker(node) && logDirsOf(node).includes(dir)
+    ? undefined
+    : refused(stillRuns(view, old), { reason: 'dir-locked', dir });
+}
+
+function stillRuns(view: ClusterView, { id, role }: ClusterNode): Message {
+  return isSignalled(view, id)
+    ? [
+        'the old process of {0} was still shutting down. kafka-server-stop only sends a signal, so wait for its end',
+        nodePhrase(role, id),
+      ]
+    : ['{0} is already running', nodePhrase(role, id)];
 }
 
 function firstNodeProblem(view: ClusterView, node: NodeDescription): Refusal | undefined {
@@ -226,7 +240,7 @@ function lockProblem(view: ClusterView, node: NodeDescription): Refusal | undefi
     const dir = allDirsOf(node).find((each) => allDirsOf(owner).includes(each));
     // In a copy of a real cluster, the brokers have the same paths on different computers.
     if (dir === undefined || owner.id !== node.id) continue;
-    return refused(['{0} is already running', nodePhrase(owner.role, owner.id)], { reason: 'dir-locked', dir });
+    return refused(stillRuns(view, owner), { reason: 'dir-locked', dir });
   }
   return undefined;
 }

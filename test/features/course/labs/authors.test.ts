@@ -48,11 +48,11 @@ test("a learner's lab names the line of a command that ends the shell", () => {
   expect(exitCode).toBe(1);
 });
 
-test('a loop that waits for a manual clock gets its line and the option that helps', () => {
+test('sleep moves the clock of a lab, whichever word selects it', () => {
   const hasFailedOver = `kafka-topics ${topic} --describe | grep -q 'Leader: 2'`;
   const loop = `$ kafka-lab broker kill 1\n$ until ${hasFailedOver}; do sleep 9; done`;
   writeLab(loop);
-  expect(lab('run mine.md').stderr).toMatch(/^mine\.md:15: .*The clock is manual.*"clock: script"/);
+  expect(lab('run mine.md').exitCode).toBe(0);
   writeLab(loop, 'script');
   expect(lab('run mine.md').exitCode).toBe(0);
 });
@@ -95,4 +95,12 @@ test.each([
   symlinkSync(target, at('mine.ko.md'));
   expect(lab('start mine.md').exitCode).toBe(0);
   expect(existsSync(join(sandbox.home, 'labs/mine/lab.ko.md'))).toBe(isCopied);
+});
+
+test("outside our prompt, a step shows clock advance in place of the learner's own sleep", () => {
+  writeLab('$ kafka-lab broker kill 1; sleep 12\n$ sleep 1m\n$ echo sleep 5 > note');
+  expect(lab('start mine.md').stdout).toMatch(
+    /kill 1; kafka-lab clock advance 12s\n.*\$ kafka-lab clock advance 1m\n.*\$ echo sleep 5 > note/,
+  );
+  expect(sandbox.run('kafka-lab lab status', { KAFKA_LAB_PROMPT: '1' }).stdout).toContain('kill 1; sleep 12');
 });

@@ -91,8 +91,8 @@ test('with a manual clock, a consumer in the background waits for a later record
   expect(inRunbook(script, manual)).toBe('tea\n');
 });
 
-test('in a lab, date shows a manual clock, and sleep does not move it', () => {
-  expect(inRunbook('sleep 30; date +%T; echo $SECONDS', manual)).toBe('00:00:00\n30\n');
+test('in a lab, date shows a manual clock, and sleep moves it', () => {
+  expect(inRunbook('sleep 30; date +%T; echo $SECONDS', manual)).toBe('00:00:30\n30\n');
 });
 
 test("a lab's paths do not depend on the real folder, and its containers keep their names", () => {

@@ -55,7 +55,7 @@ test('kafka-lab serve --clock manual stops a live clock', async () => {
   sandbox.run('kafka-lab init --force --clock live');
   const { child, answer } = sandbox.start(serve(), openInput);
   await new Promise((done) => child.stdout!.once('data', done));
-  expect(sandbox.run('kafka-lab clock show').stdout).toContain('manual: it stands still');
+  expect(sandbox.run('kafka-lab clock show').stdout).toContain('(simulated');
   child.kill('SIGINT');
   await answer;
 });

@@ -344,7 +344,7 @@ describe('serve', () => {
     expect(await openAfter('compact')).toEqual([true, false, true]);
     expect(await openAfter('broker start 2')).toEqual([true, true, true]);
     expect(await cluster.serve()).toEqual(brokers);
-    expect((await cluster.run('kafka-lab clock show')).stdout).toContain('manual');
+    expect((await cluster.run('kafka-lab clock show')).stdout).toContain('simulated');
     await cluster.close();
     expect(await Promise.all(brokers.map(acceptsConnections))).toEqual([false, false, false]);
   });

@@ -15,8 +15,6 @@ export function withoutLinks(markdown: string): string {
 }
 
 /** The page and a test have no folder that the user could open. */
-export function manualPath(packageFolder: string): string {
-  return currentHost().isInstalled && !currentCommand().isInner
-    ? join(packageFolder, 'docs', 'README.md')
-    : 'docs/README.md';
+export function manualPath(packageFolder: string, page = 'README.md'): string {
+  return currentHost().isInstalled && !currentCommand().isInner ? join(packageFolder, 'docs', page) : `docs/${page}`;
 }

@@ -3,16 +3,19 @@ import { DiskFullError } from '../../../../host/files/fileErrors';
 import { fileSystem } from '../../../../host/host';
 import type { ShellClock } from '../../../../host/interfaces/shell';
 import type { Output } from '../../../../host/terminal/output';
-import { clockModes } from '../../../../sim/model/time';
+import { signalledNodes } from '../../../../sim/model/scriptedNodes';
 import { currentPaths } from '../../../../storage/locations/clusterPaths';
-import { type ClockMode, seededStartMs } from '../../../../storage/sessions/clock';
+import { simulatedStartMs } from '../../../../storage/sessions/clock';
 import { withSession } from '../../../../storage/sessions/openSessions';
 import { hasCurrentLayout } from '../../../../storage/store/clusterFile';
+
+/** When `sleep` moves the cluster's clock. */
+type SleepRule = 'always' | 'if-simulated' | 'never';
 
 const advance = (ms: number): string[] => ['kafka-lab', 'clock', 'advance', `${ms}ms`];
 
 /** A simulated computer has this clock until it gets a cluster. */
-const withoutCluster: ShellClock = { nowMs: seededStartMs, timeZone: 'UTC', seed: '0' };
+const withoutCluster: ShellClock = { nowMs: simulatedStartMs, timeZone: 'UTC', seed: '0' };
 const pageWaitMs = 1000;
 
 /**
@@ -20,15 +23,14 @@ const pageWaitMs = 1000;
  * @throws DiskFullError because another clock would give wrong results silently
  */
 export const shellClocks = {
-  test: (output) => clusterClock(output, clockModes) ?? withoutCluster,
-  lab: (output) => clusterClock(output, ['script', 'live']) ?? withoutCluster,
+  test: (output) => clusterClock(output, 'always') ?? withoutCluster,
   page: (output) => {
-    const clock = clusterClock(output, ['script', 'manual']);
+    const clock = clusterClock(output, 'if-simulated');
     return clock && { ...clock, realWaitMs: pageWaitMs, fileId: fileSystem().status(clock.path!).ino };
   },
   user: (output) => unlessBroken(() => scriptClock(output)),
   // A container has no kafka-lab, so its `sleep` cannot move the clock.
-  container: (output) => clusterClock(output, []),
+  container: (output) => clusterClock(output, 'never'),
 } satisfies Record<string, (output: Output) => ShellClock | undefined>;
 
 /** The clock of the user's shell, for a caller that must go on if the disk is full. */
@@ -48,28 +50,30 @@ function unlessBroken(read: () => ShellClock | undefined): ShellClock | undefine
 
 function scriptClock(output: Output): ShellClock | undefined {
   // `date` must not migrate the file of an earlier release.
-  const clock = hasCurrentLayout(currentPaths.path) ? readClock(output, ['script']) : undefined;
+  const clock = hasCurrentLayout(currentPaths.path) ? readClock(output, 'if-simulated') : undefined;
   return clock?.advance ? clock : undefined;
 }
 
 /** Undefined without a usable cluster. */
-function clusterClock(output: Output, movedBySleep: readonly ClockMode[]): ShellClock | undefined {
-  return unlessBroken(() => readClock(output, movedBySleep));
+function clusterClock(output: Output, sleepMovesIt: SleepRule): ShellClock | undefined {
+  return unlessBroken(() => readClock(output, sleepMovesIt));
 }
 
 /** The clock of the cluster that the current command would use. */
-function readClock(output: Output, movedBySleep: readonly ClockMode[]): ShellClock | undefined {
+function readClock(output: Output, sleepMovesIt: SleepRule): ShellClock | undefined {
   const { path } = currentPaths;
   if (!fileSystem().exists(path)) return undefined;
   return withSession(path, output, (session) => {
-    const { mode } = session.clock();
+    const isLive = session.clock().mode === 'live';
+    const isMoved = sleepMovesIt === 'always' || (sleepMovesIt === 'if-simulated' && !isLive);
     return {
       path,
       nowMs: session.view.nowMs,
       timeZone: session.view.meta('timeZone'),
       seed: session.view.meta('seed'),
-      isLive: mode === 'live',
-      ...(movedBySleep.includes(mode) && { advance, takesTurns: mode === 'script' }),
+      isLive,
+      stoppingMs: Math.max(0, ...signalledNodes(session.view).map(({ endMs }) => endMs - session.view.nowMs)),
+      ...(isMoved && { advance, takesTurns: !isLive }),
     };
   });
 }

@@ -25,6 +25,7 @@ type ToolWaits = Pick<
   | 'beginPacing'
   | 'isClockManual'
   | 'isWaitPointless'
+  | 'useRealTime'
   | 'canWaitInRealTime'
 >;
 
@@ -70,6 +71,7 @@ export function toolWaits(
       return ((yield* session.waits.hasOtherJobs(withinMs)) || isReplayed()) && session.waits.beginPauses();
     },
     isWaitPointless: (ms) => session.waits.isWaitPointless(ms),
+    useRealTime: () => session.waits.useRealTime(true),
     replaysScriptPauses: () => isReplayed() && session.waits.beginPauses(),
     pauseInScript: (ms, options) => session.waits.betweenRounds(ms, options, pauseBetweenRounds),
     pause: pauseAndRead,

@@ -49,6 +49,7 @@ import type { AdvisedCommand, StepCommand } from '../verdict/stepCommands';
 import { mayBeOwnWay, momentOf } from '../verdict/stepMoment';
 import { answerPlaceholder, withoutBackticksAndFullStop } from './askLearner';
 import { operatorSetUp } from './operatorShell';
+import { hasLabSleep, withClockAdvance, withClockAdvanceInMarkdown } from './shownSleeps';
 
 /** Prints the texts of the active lab: steps, questions, hints, and the results of checks. */
 export class LabPrinter {
@@ -545,10 +546,12 @@ export class LabPrinter {
   }
 
   private markdownLines(markdown: string): readonly string[] {
-    return markdownLines(this.translate(this.shown.inMarkdown(markdown)), this.columns, this.paint);
+    const text = hasLabSleep(this.attempt.lab) ? markdown : withClockAdvanceInMarkdown(markdown);
+    return markdownLines(this.translate(this.shown.inMarkdown(text)), this.columns, this.paint);
   }
 
-  protected commandLines(command: string): readonly string[] {
+  protected commandLines(written: string): readonly string[] {
+    const command = hasLabSleep(this.attempt.lab) ? written : withClockAdvance(written);
     const line = this.shown.forWindows(command);
     if (line === undefined) return bashLines(command, this.columns, this.paint);
     return [`${codeIndent}${this.paint.good('$')} ${line}`];

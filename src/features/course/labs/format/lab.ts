@@ -26,7 +26,7 @@ export interface FrontMatter {
    */
   readonly harmless: boolean;
   readonly seed: number;
-  /** With 'script', `sleep` moves the cluster's clock. */
+  /** Both words select the simulated clock. */
   readonly clock: 'manual' | 'script';
   /** Lines of every broker's server.properties. */
   readonly config: Readonly<Record<string, string>>;

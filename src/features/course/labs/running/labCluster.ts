@@ -2,7 +2,7 @@ import type { ProfileId } from '../../../../base/profiles/profile';
 import { profiles } from '../../../../base/profiles/profiles';
 import { controllerOf } from '../../../../sim/cluster/controllers';
 import { createCluster, type NewCluster } from '../../../../storage/files/createCluster';
-import { seededStartMs } from '../../../../storage/sessions/clock';
+import { simulatedStartMs } from '../../../../storage/sessions/clock';
 import type { FrontMatter } from '../format/lab';
 
 export type LabClusterPlan = Pick<
@@ -36,7 +36,7 @@ export function createLabCluster(
     clock,
     copiesAtOnce,
     timeZone: 'UTC',
-    startMs: seededStartMs,
+    startMs: simulatedStartMs,
     brokerConfigs: config,
     words: ['kafka-lab', 'lab', 'start', id], // The history shows this command as the cause of the new cluster.
   } as const;

@@ -1,13 +1,12 @@
 import { toBytes } from '../../../../base/bytes';
 import type { ProfileId } from '../../../../base/profiles/profile';
 import { spellingsOf } from '../../../../base/text/commandNames';
-import { unlessFailed } from '../../../../base/unlessFailed';
 import { Box } from '../../../../host/box/box';
 import { SimulatedComputer } from '../../../../host/box/computer';
 import { inScratchFolder } from '../../../../host/files/scratchFolder';
 import { currentHost, fileSystem } from '../../../../host/host';
 import type { LabShell, LabTool, ToolCall, ToolResult } from '../../../../host/interfaces/shell';
-import { ShellEndedError, ShellTimeoutError } from '../../../../host/interfaces/shell';
+import { ShellEndedError } from '../../../../host/interfaces/shell';
 import { dirname, join } from '../../../../host/paths';
 import { dockerNames } from '../../../../host/process/dockerNames';
 import { toolNames } from '../../../../kafka/tools/registry';
@@ -132,7 +131,7 @@ export class Sandbox {
       this.runCall,
       shell.startsPrograms ? this.createToolLinks() : '',
       undefined,
-      shellClocks.lab,
+      shellClocks.test,
     );
     return this.startedShell;
   }
@@ -148,10 +147,6 @@ export class Sandbox {
   private async closeShell(): Promise<void> {
     const close = () => this.startedShell?.close();
     await (this.boxed ? this.boxed.computer.run(close) : close());
-  }
-
-  private get hasManualClock(): boolean {
-    return unlessFailed(() => this.host.withCluster(this.cluster, (session) => session.clock().mode)) === 'manual';
   }
 
   /** Creates a folder with symlinks to the tools, because programs such as `timeout` can only start executables. */
@@ -200,7 +195,7 @@ export class Sandbox {
       return { output: withLineEnd(this.boxed ? output : withShownFolder(output, this.folder)), exitCode };
     } catch (error) {
       if (!(error instanceof ShellEndedError)) throw error;
-      throw new UnfinishedRun(command, error.phrase, error instanceof ShellTimeoutError && this.hasManualClock);
+      throw new UnfinishedRun(command, error.phrase);
     }
   }
 

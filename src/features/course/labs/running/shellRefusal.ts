@@ -27,18 +27,13 @@ export class ShellRefusal extends PhraseError {
   }
 }
 
-const clockAdvice: Message = [
-  'The clock is manual, so sleep does not move it. Use "clock: script" in the front matter, or --clock script in init',
-];
-
 /** A command of a lab has ended its shell, or has reached the time limit. */
 export class UnfinishedRun extends ShellEndedError {
   constructor(
     private readonly command: string,
     problem: Message,
-    mayWaitForClock: boolean,
   ) {
-    super(mayWaitForClock ? ['{0}. {1}', problem, clockAdvice] : problem);
+    super(problem);
   }
 
   /** The message with the place of the command in a lab's file. */

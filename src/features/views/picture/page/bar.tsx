@@ -76,7 +76,7 @@ export function Bar(props: BarProps) {
         ))}
       </section>
       <time data-hint={translate([clockHints[clockMode]])}>
-        {time} <small>{clockMode === 'manual' ? translate(['stands still']) : zone}</small>
+        {time} <small>{clockMode === 'live' ? zone : translate(['stands still'])}</small>
       </time>
       {onAction && (
         <>

@@ -1,0 +1,21 @@
+import { currentCommand } from '../../../host/process/commandState';
+import type { ClusterSession } from '../../../storage/sessions/clusterSession';
+import { currentRecorder, currentReplay } from '../../../storage/sessions/openSessions';
+import { currentActivity } from '../../common/activity/current';
+import { bashScriptAround } from '../../common/command/scripts/bashScript';
+
+/**
+ * Whether a start or stop script returns before its node has joined or stopped, as Kafka's does. That needs a calling
+ * script whose waits can move the clock. Otherwise the command itself moves the clock, so that the next one works.
+ */
+export function returnsAtOnce(session: ClusterSession): boolean {
+  const result = currentReplay()?.hasMark('unawaited') ?? isInWaitingScript(session);
+  if (result) currentRecorder()?.noteUnawaited();
+  return result;
+}
+
+function isInWaitingScript(session: ClusterSession): boolean {
+  const { caller, script } = currentCommand();
+  if (caller?.() !== 'script' || currentActivity().clusterId !== undefined) return false;
+  return session.clock().mode === 'live' || script !== undefined || bashScriptAround() !== undefined;
+}
