@@ -61,7 +61,7 @@ function compare(title, goal, times, ours, baseline) {
 
 function createCluster(name, partitions) {
   const home = join(work, name);
-  run('kafka-lab', ['init', '--seed', '1'], home);
+  run('kafka-lab', ['init', '--seed', '1', '--clock', 'script'], home);
   for (let topic = 0; topic * 5000 < partitions; topic++) {
     const count = String(Math.min(5000, partitions - topic * 5000));
     run(
@@ -78,7 +78,7 @@ function runOtherTopicCommands() {
   for (const profile of ['2.8-zk', '4.3-kraft']) {
     const home = join(work, `used-${profile}`);
     const topics = (line) => run('kafka-topics', [...bootstrap, ...line.split(' ')], home);
-    run('kafka-lab', ['init', '--seed', '1', '--profile', profile], home);
+    run('kafka-lab', ['init', '--seed', '1', '--clock', 'script', '--profile', profile], home);
     topics('--create --topic a --partitions 3 --replication-factor 2 --config retention.ms=1000');
     topics('--create --topic b --replica-assignment 1:2,2:3');
     topics('--alter --topic a --partitions 5');

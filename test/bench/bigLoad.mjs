@@ -29,7 +29,7 @@ function run(line, expectedCodes = [0]) {
 try {
   const saveUsage = "require('node:fs').writeFileSync('usage.json', JSON.stringify(process.resourceUsage()))";
   writeFileSync(join(folder, 'usage.cjs'), `process.on('exit', () => ${saveUsage});`);
-  run('kafka-lab init --seed 7');
+  run('kafka-lab init --seed 7 --clock script');
   run(`kafka-topics ${topic} --create --partitions 3 --replication-factor 3`);
   console.log(
     `the load: ${run(`kafka-producer-perf-test ${topic} --num-records ${records} --record-size 1000 --throughput -1`)}`,

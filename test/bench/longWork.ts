@@ -21,7 +21,7 @@ function prepare(lines: readonly string[]): void {
 const times = (count: number, line: (index: number) => string) => Array.from({ length: count }, (_, at) => line(at));
 
 try {
-  sandbox.shell('kafka-lab init --seed 7');
+  sandbox.shell('kafka-lab init --seed 7 --clock script');
   prepare([
     `${kafkaTopics} --create --topic orders --partitions 3 --replication-factor 3`,
     ...times(1000, (at) => {

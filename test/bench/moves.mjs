@@ -11,7 +11,7 @@ const clusters = [
 
 for (const { run, write } of clusters) {
   // With small fetches, 30 MB need as many of them as a large topic.
-  run('kafka-lab init --seed 7 --broker-config replica.fetch.response.max.bytes=10000');
+  run('kafka-lab init --seed 7 --clock script --broker-config replica.fetch.response.max.bytes=10000');
   run(`kafka-topics ${server} --create --topic big --partitions 1000 --replication-factor 2`);
   run(
     `kafka-producer-perf-test ${server} --topic big --num-records 3000 --record-size 10000 --throughput -1 ` +

@@ -84,7 +84,7 @@ async function measureReal(): Promise<readonly number[] | undefined> {
 }
 
 try {
-  await ourTool('kafka-lab', ['init', '--seed', '1']);
+  await ourTool('kafka-lab', ['init', '--seed', '1', '--clock', 'script']);
   const [ours, real] = [await measure(ourTool), await measureReal()];
   for (const [at, { records, bytes }] of loads.entries()) {
     const ratio = real ? `, ratio to Kafka ${realVersion} ${(ours[at]! / real[at]!).toFixed(2)}` : '';

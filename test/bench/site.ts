@@ -105,7 +105,7 @@ async function measureCommands(): Promise<void> {
   const everyday = ['kafka-topics SERVER --describe', 'kafka-lab status', 'kafka-lab broker stop 2'];
   const create = (topic: string, partitions: number) =>
     `kafka-topics SERVER --create --topic ${topic} --partitions ${partitions} --replication-factor 3`;
-  const init = 'kafka-lab init --force --seed 1';
+  const init = 'kafka-lab init --force --seed 1 --clock script';
   console.log('3 partitions, in the page against the command line (goal for warm commands: a ratio of at most 1)');
   await compare(page, 1, [init, create('orders', 3)]);
   await compare(page, 10, [...everyday, 'kafka-lab broker start 2', 'kafka-lab produce orders value']);

@@ -18,7 +18,7 @@ const run = (line) => {
   execFileSync(process.execPath, [tool(name), ...argv], { env });
 };
 
-run('kafka-lab init --seed 7');
+run('kafka-lab init --seed 7 --clock script');
 run('kafka-topics --bootstrap-server localhost:9092 --create --topic orders --replica-assignment 1:2:3,2:3:1,3:1:2');
 run('kafka-lab produce orders tea milk bread rice --partition 0');
 run('kafka-lab produce orders salt eggs --partition 2');
@@ -69,7 +69,7 @@ for (const [name, locale] of [
   ['failover.png', 'C.UTF-8'],
   ['failover.ko.png', 'ko_KR.UTF-8'],
 ]) {
-  run('kafka-lab init --profile 2.8-zk --seed 7 --force');
+  run('kafka-lab init --profile 2.8-zk --seed 7 --clock script --force');
   await openTerminal(80, 24, `LC_ALL= LANG=${locale}`);
   await type('kafka-topics --bootstrap-server localhost:9092 --create --topic orders \\');
   await type('  --replica-assignment 1:2:3');

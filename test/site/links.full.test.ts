@@ -30,7 +30,10 @@ describe.skipIf(!browserPath)('links in the page', () => {
 
   test("open a link of the command line after consent, and keep it apart from the user's work", async () => {
     const sender = new User();
-    await sender.ok('kafka-lab init --seed 3', `kafka-topics ${server} --create --topic theirs --replication-factor 3`);
+    await sender.ok(
+      'kafka-lab init --seed 3 --clock script',
+      `kafka-topics ${server} --create --topic theirs --replication-factor 3`,
+    );
     await sender.ok(`kafka-lab produce theirs '${markup}\u202e'`, 'kafka-lab broker stop 3');
     const fragment = `#${(await sender.link()).split('#')[1]}`;
     const page = await browser.open({ fragment: fragment.slice(0, -5) });

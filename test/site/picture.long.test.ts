@@ -54,7 +54,7 @@ for (const { name, isInstalled, start } of browsers)
       'has no flaws with $brokers brokers in $language',
       async ({ brokers, profile, language }) => {
         const commands = [
-          `kafka-lab init --force --seed 7 --profile ${profile} --brokers ${brokers}`,
+          `kafka-lab init --force --seed 7 --clock script --profile ${profile} --brokers ${brokers}`,
           ...eventfulCommands,
         ];
         const sandbox = new Sandbox();

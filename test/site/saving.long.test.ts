@@ -67,7 +67,7 @@ describe.skipIf(!browserPath)('saving in Chromium', () => {
 
     await terminal.enter(`kafka-console-consumer ${server} --topic news --from-beginning --property print.offset=true`);
     await terminal.waitForText(/Offset:2/);
-    await run(second, 'kafka-lab init --force --seed 2');
+    await run(second, 'kafka-lab init --force --seed 2 --clock script');
     await terminal.waitForText('The cluster is gone');
     expect(await topicsIn(first)).toEqual(['']);
     await run(first, 'kafka-lab verify');

@@ -20,7 +20,7 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
   });
 
   beforeEach(async () => {
-    await terminal.run('kafka-lab init --seed 7 --force; clear');
+    await terminal.run('kafka-lab init --seed 7 --clock script --force; clear');
   });
 
   test('status fits the rows of the terminal, and keeps a row for the topic', async () => {

@@ -112,7 +112,7 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
 
   test('zookeeper-shell reports a change from the other terminal while the user types', async () => {
     const terminal = new SiteTerminal(await browser.open());
-    await terminal.run('kafka-lab init --force --seed 7 --profile 2.8-zk');
+    await terminal.run('kafka-lab init --force --seed 7 --clock script --profile 2.8-zk');
     await terminal.run('zookeeper-shell localhost:2181');
     expect(await terminal.run('ls -w /brokers/ids')).toContain('[1, 2, 3]');
     await terminal.type('ls /bro');

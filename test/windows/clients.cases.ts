@@ -12,7 +12,7 @@ const server = '--bootstrap-server localhost:9092';
 const socketFactory: ISocketFactory = ({ host, port, onConnect }) => connect({ host, port }, onConnect);
 
 async function createCluster(computer: Computer): Promise<void> {
-  await computer.output('kafka-lab init --seed 7 --broker-config group.initial.rebalance.delay.ms=0');
+  await computer.output('kafka-lab init --seed 7 --clock script --broker-config group.initial.rebalance.delay.ms=0');
   await computer.output(`kafka-topics ${server} --create --topic orders --replica-assignment 2:3:1`);
 }
 

@@ -7,7 +7,7 @@ import type { Computer } from './computer';
 import { test } from './harness';
 import { settings } from './settings';
 
-const init = 'kafka-lab init --seed 7';
+const init = 'kafka-lab init --seed 7 --clock script';
 const server = '--bootstrap-server localhost:9092';
 const listTopics = `kafka-topics ${server} --list`;
 const create = (topic: string) => `kafka-topics ${server} --create --topic ${topic} --replication-factor 3`;

@@ -16,7 +16,7 @@ async function batch(computer: Computer, lines: readonly string[]): Promise<stri
 }
 
 test("npm's shims pass commas, = and quotes, and return the exit code", async (computer) => {
-  await computer.output('kafka-lab init --seed 1');
+  await computer.output('kafka-lab init --seed 1 --clock script');
   await computer.output(`kafka-topics ${server} --create --topic orders`);
   const configs = 'retention.ms=5,cleanup.policy=[compact,delete]';
   const alter = `kafka-configs ${server} --topic orders --alter --add-config ${configs}`;
@@ -31,7 +31,7 @@ test("npm's shims pass commas, = and quotes, and return the exit code", async (c
 });
 
 test('after env, cmd finds the names with .bat and .sh', async (computer) => {
-  await computer.output('kafka-lab init --seed 1');
+  await computer.output('kafka-lab init --seed 1 --clock script');
   const line = (await computer.cmd('kafka-lab env')).stdout.trim();
   assert.match(line, /^set "PATH=%USERPROFILE%\\[ -~]*;%PATH%"$/);
   const output = await batch(computer, [
@@ -45,7 +45,7 @@ test('after env, cmd finds the names with .bat and .sh', async (computer) => {
 });
 
 test("env --bin makes Kafka's folder bin\\windows", async (computer) => {
-  await computer.output('kafka-lab init --seed 1');
+  await computer.output('kafka-lab init --seed 1 --clock script');
   assert.match(await computer.output('kafka-lab env --bin bin'), /Try: bin\\windows\\kafka-topics.bat\n/);
   const created = await computer.cmd(String.raw`bin\windows\kafka-topics.bat ${server} --create --topic orders`);
   assert.deepEqual(created, { stdout: 'Created topic orders.\n', stderr: '', exitCode: 0 });
@@ -61,7 +61,7 @@ test('env prints only ASCII for PowerShell, and names folders that have its scri
   assert.match(lines.filter((line) => !line.startsWith('#')).join(''), /^\$env:PATH = [ -~]+$/);
   for (const script of ['cmd/kafka-topics.bat', 'powershell/kafka-topics.bat.ps1'])
     assert.ok(existsSync(join(packageFolder, 'dist', 'path', script)), script);
-  await computer.output('kafka-lab init --seed 1');
+  await computer.output('kafka-lab init --seed 1 --clock script');
   const create = ['kafka-topics', ...server.split(' '), '--create', '--topic', 'a', '--replica-assignment', '1 2'];
   assert.equal(await computer.output(create, { environment }), 'Created topic a.\n');
 });
@@ -124,7 +124,7 @@ test('a script has the same clock and files in cluster.shell, a runbook and kafk
 test(
   'PowerShell passes lists and JSON, and completes a topic',
   async (computer) => {
-    await computer.output('kafka-lab init --seed 1');
+    await computer.output('kafka-lab init --seed 1 --clock script');
     const orders = `${server} --topic orders`;
     const first = '--from-beginning --max-messages 1';
     const script = `kafka-topics ${server} --create --topic orders --replica-assignment 1:2,2:3

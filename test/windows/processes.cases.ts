@@ -14,7 +14,7 @@ const server = '--bootstrap-server localhost:9092';
 const consume = `kafka-console-consumer ${server} --topic orders --from-beginning --group billing`;
 
 async function createOrders(computer: Computer): Promise<void> {
-  await computer.output('kafka-lab init --seed 7');
+  await computer.output('kafka-lab init --seed 7 --clock script');
   await computer.output(`kafka-topics ${server} --create --topic orders --replication-factor 3`);
   await computer.output('kafka-lab produce orders first');
 }
@@ -137,7 +137,7 @@ test(
 );
 
 test('kafka-server-start stops its broker after Ctrl-C, and kills it if it is killed', async (computer) => {
-  await computer.output('kafka-lab init --seed 7 --profile 2.8-zk');
+  await computer.output('kafka-lab init --seed 7 --clock script --profile 2.8-zk');
   const lines = ['broker.id=4', 'listeners=PLAINTEXT://:9095', 'log.dirs=/var/kafka/data-4'];
   computer.write('server.properties', [...lines, 'zookeeper.connect=localhost:2181'].join('\r\n'));
   const command = 'kafka-server-start server.properties';

@@ -10,7 +10,7 @@ import { settings } from './settings';
 test(
   'it follows changes and a restored snapshot, and q ends it',
   async (computer) => {
-    await computer.output('kafka-lab init --seed 7');
+    await computer.output('kafka-lab init --seed 7 --clock script');
     await computer.output('kafka-lab snapshot save healthy');
     startOnConsole(computer);
     try {

@@ -16,7 +16,7 @@ async function runWithNode(folder: string, line: string) {
 const input = `열쇠\t${'값 '.repeat(300)}\nkey\tvalue\n`;
 
 const commandsFor = (profile: string) => [
-  `kafka-lab init --profile ${profile} --brokers 3 --seed 1`,
+  `kafka-lab init --profile ${profile} --brokers 3 --seed 1 --clock script`,
   'kafka-topics SERVER --create --topic a --partitions 1 --replication-factor 3',
   ...['none', 'gzip', 'snappy', 'lz4', 'zstd'].map(
     (codec) => `kafka-console-producer SERVER --topic a --compression-codec ${codec} --property parse.key=true`,
