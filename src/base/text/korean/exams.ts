@@ -118,4 +118,6 @@ export const examSentences = {
   Exam: '시험',
   'put all labs, practice, finished drills and the exam of this folder into one file':
     '이 폴더의 모든 실습, 연습 기록, 완료한 훈련, 시험을 파일 하나에 저장',
+  'Your finished exams are kept. This hands in all: kafka-lab lab hand-in --all':
+    '끝낸 시험은 그대로 보관됩니다. 모두 제출하기: kafka-lab lab hand-in --all',
 } as const;

@@ -1,4 +1,4 @@
-import { array, boolean, literal, number, object, string, variant } from 'valibot';
+import { array, boolean, literal, number, object, optional, string, variant } from 'valibot';
 import { wholeNumber } from '../../../base/schemas';
 import { type Texts, textIn } from '../../../base/text/language';
 import { ClusterFileError, withFileErrors } from '../../../host/files/fileErrors';
@@ -48,6 +48,13 @@ export interface Sitting {
   /** The index of the current task. After the last task, it is the number of tasks. */
   current: number;
   isHandedIn: boolean;
+  /** The finished sittings that this one follows, oldest first. */
+  readonly earlier?: readonly Sitting[] | undefined;
+}
+
+/** The sittings that a new one must keep: the earlier ones, and this one if it was handed in or has come to its end. */
+export function finishedSittings({ earlier = [], ...sitting }: Sitting): readonly Sitting[] {
+  return sitting.isHandedIn || sitting.current >= sitting.tasks.length ? [...earlier, sitting] : earlier;
 }
 
 /** Each sitting has its own order of the choices. */
@@ -94,14 +101,16 @@ const taskSchema = variant('kind', [
   object({ kind: literal('question'), text: string(), choices: array(object({ text: string(), original: string() })) }),
 ]);
 
-const sittingSchema = object({
+const sittingFields = {
   exam: string(),
   title: string(),
   language: string(),
   tasks: array(taskSchema),
   current: wholeNumber(0),
   isHandedIn: boolean(),
-});
+};
+
+const sittingSchema = object({ ...sittingFields, earlier: optional(array(object(sittingFields))) });
 
 /** @throws ClusterFileError */
 export const storedSitting = (home: string): StateFile<Sitting> => new StateFile(sittingFile(home), sittingSchema);

@@ -17,6 +17,7 @@ import { askedText } from './exam';
 import { readExam } from './readExam';
 import {
   type AskedDrill,
+  finishedSittings,
   inLanguage,
   loadSitting,
   newSitting,
@@ -43,12 +44,30 @@ export function startExam(context: CliContext, name: string, options: StartOptio
   const language = options.lang ?? userLanguage(context);
   if (isDrillRunning()) {
     if (RunningDrill.load(context).record.exam === undefined) throw otherDrillRuns();
+    keepMovesOfHandIn(context);
     leaveDrill(home);
   }
   const tasks = exam.tasks.map((task) => (task.kind === 'question' ? { ...task, text: askedText(task) } : task));
-  keepIfDamaged(context, storedSitting(home));
-  saveSitting(home, newSitting({ ...exam, tasks }, language));
+  const stored = storedSitting(home);
+  keepIfDamaged(context, stored);
+  const earlier = stored.state ? finishedSittings(stored.state) : [];
+  saveSitting(home, { ...newSitting({ ...exam, tasks }, language), ...(earlier.length > 0 && { earlier }) });
+  if (earlier.length > 0)
+    context.err(
+      translatorFor(language)(['Your finished exams are kept. This hands in all: kafka-lab lab hand-in --all']),
+    );
   return showTask(context, options);
+}
+
+/** An exam may have been handed in during a drill, whose moves are not in the sitting yet. */
+function keepMovesOfHandIn(context: CliContext): void {
+  const sitting = storedSitting(context.home).state;
+  const task = sitting?.isHandedIn ? sitting.tasks[sitting.current] : undefined;
+  const record = task && drillOf(context, sitting!)?.record;
+  if (task?.kind !== 'drill' || !record) return;
+  task.moves = record.moves;
+  task.release = record.release;
+  saveSitting(context.home, sitting!);
 }
 
 /** Continues the exam in the language of --lang. */

@@ -9,6 +9,7 @@ import { type CliContext, CliRefusal } from '../../common/command/context';
 import { withOtherFolders } from '../../common/command/hints/noCluster';
 import { localized } from '../../common/command/language';
 import { printWrapped } from '../../common/command/printing/output';
+import type { RunningDrill } from '../drills/playing/runningDrill';
 import { handedInMoves } from '../drills/playing/storedMoves';
 import { finishedDrills, lastFinishedDrill } from '../drills/scoring/results';
 import { warnOfDamagedLabs } from '../labs/attempt/damagedFiles';
@@ -25,8 +26,11 @@ import { drillOf } from './takeExam';
 /** `kafka-lab exam hand-in`. It also works before the last task, and includes the commands of a running drill. */
 export async function handInExam(context: CliContext, options: HandInOptions): Promise<void> {
   const sitting = loadSitting(context.home);
-  const data = examHandIn(context, sitting, await learnerName(context, options));
-  const file = writeHandIn(context, replayedKinds.exam, data, `exam-${sitting.exam}`, options.out);
+  const data = examHandIn(sitting, await learnerName(context, options), drillOf(context, sitting));
+  // The file of an earlier sitting must stay.
+  const repeats = sitting.earlier?.filter(({ exam }) => exam === sitting.exam).length ?? 0;
+  const subject = `exam-${sitting.exam}${repeats > 0 ? `-${repeats + 1}` : ''}`;
+  const file = writeHandIn(context, replayedKinds.exam, data, subject, options.out);
   saveSitting(context.home, { ...sitting, isHandedIn: true });
   const translate = translatorFor(sitting.language);
   const counts = [data.tasks.length, sitting.tasks.length] as const;
@@ -46,7 +50,7 @@ export async function handInDrill(context: CliContext, options: HandInOptions): 
   for (const note of notesOn([data])) context.out(localized(context, note));
 }
 
-/** `kafka-lab lab hand-in --all`: the labs, practice, the finished drills and the exam of this folder in one file. */
+/** `kafka-lab lab hand-in --all`: the labs, practice, the finished drills and the exams of this folder in one file. */
 export async function handInAll(
   context: CliContext,
   options: HandInOptions,
@@ -62,7 +66,8 @@ export async function handInAll(
     throw new CliRefusal(withOtherFolders(context, ['This folder has no lab, finished drill or exam to hand in']));
   const name = await learnerName(context, options);
   const drills = playedDrills.map((played) => drillHandIn(played, name));
-  const exams = sitting ? [examHandIn(context, sitting, name)] : [];
+  const earlierExams = (sitting?.earlier ?? []).map((each) => examHandIn(each, name, undefined));
+  const exams = sitting ? [...earlierExams, examHandIn(sitting, name, drillOf(context, sitting))] : [];
   const handIns = [
     ...labs.map((attempt) => ({ kind: handInKind, data: labHandIn(attempt, name) })),
     ...drills.map((data) => ({ kind: replayedKinds.drill, data })),
@@ -96,14 +101,13 @@ function labLists(labs: readonly LabAttempt[]): readonly Message[] {
   return lists.filter(([, names]) => names !== '');
 }
 
-function examHandIn(context: CliContext, sitting: Sitting, name: string): ExamHandIn {
-  const running = drillOf(context, sitting)?.record;
+function examHandIn(sitting: Sitting, name: string, running: RunningDrill | undefined): ExamHandIn {
   const tasks: Work[] = [];
   for (const [index, asked] of sitting.tasks.entries()) {
     const task = index + 1;
     if (asked.kind === 'drill') {
       const { id: drill, seed, level } = asked;
-      const { moves = [], release } = (index === sitting.current ? running : asked) ?? {};
+      const { moves = [], release } = (index === sitting.current && running?.record) || asked;
       if (moves.length > 0) tasks.push({ task, drill, seed, level, moves: handedInMoves(moves), release });
     } else if (asked.answer !== undefined) tasks.push({ task, answer: asked.choices[asked.answer - 1]!.original });
   }

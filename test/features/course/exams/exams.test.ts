@@ -189,3 +189,15 @@ describe('--lang in a running exam', () => {
     expect(stderr).toContain('문제의 언어는 바뀌지 않습니다');
   });
 });
+
+test('a new start keeps a finished sitting, and its file', () => {
+  write('quiz.yaml', `${head}${question}`);
+  play('exam start quiz.yaml');
+  const right = jsonOf('exam').question.choices.indexOf('1.10') + 1;
+  for (const words of [`answer ${right}`, 'next', 'hand-in --name kim']) play(`exam ${words}`);
+  expect(run('exam start quiz.yaml')).toMatchObject({ exitCode: 0, stderr: expect.stringContaining('are kept') });
+  expect(play('exam hand-in --name kim')).toContain('kim-exam-quiz-2.json');
+  play('lab hand-in --all --name kim');
+  for (const file of ['kim-exam-quiz.json', 'kim-all.json'])
+    expect(play(`lab report ${file} --exam quiz.yaml --format json`), file).toMatch(/"score": 100/);
+});
