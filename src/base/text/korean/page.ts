@@ -352,4 +352,6 @@ export const pageSentences = {
     '연습 중에는 답이 드러나지 않도록 그림을 표시하지 않습니다.',
   'The picture is closed in this lab, because a real cluster has none.':
     '실제 클러스터에는 그림이 없으므로 이 실습에서는 그림을 닫아 둡니다.',
+  '{0} One other partition changes too.': '{0} 다른 파티션 하나에도 변화가 있습니다.',
+  '{0} {1} other partitions change too.': '{0} 다른 파티션 {1}개에도 변화가 있습니다.',
 } as const;

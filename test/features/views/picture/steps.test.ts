@@ -62,6 +62,15 @@ beforeEach(async () => {
 afterEach(() => console.remove());
 
 describe('the steps of a command', () => {
+  test.each([
+    ['1:2:3,1:2:3', /elects broker 2.* Likewise in one other partition\.$/],
+    ['1:2:3,1:3:2', /elects broker 2.* One other partition changes too\.$/],
+  ])('say "likewise" only of the same event, with the replicas %s', async (replicas, text) => {
+    await create(replicas);
+    const shown = await played('kafka-lab broker stop 1');
+    expect(caption(shown.find(({ beat }) => beat[0]!.kind === 'election')!)).toMatch(text);
+  });
+
   test('show a write with acks=all: the fetches, the high watermark, and then the acknowledgement', async () => {
     await create('1:2:3');
     const shown = await played('kafka-lab produce orders tea --acks all');

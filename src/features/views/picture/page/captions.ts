@@ -114,23 +114,41 @@ function isByOldLeader(step: { readonly broker: number; readonly epoch: number }
 /** The caption of a beat. It describes the first step, and counts the others. */
 export function describeBeat(beat: Beat, partitions: readonly ScenePartition[]): Phrase {
   const step = beat[0]!;
-  const brokersOf = (steps: Beat) => [...new Set(steps.map(({ broker }) => broker))].sort((one, other) => one - other);
   if (step.kind === 'truncation' && step.isPowerFailure && beat.length > 1) {
     const brokers = brokersPhrase(brokersOf(beat));
     return ['The power failure has removed the records that were only in the memory of {0}.', brokers];
   }
-  const own = beat.filter(({ partition }) => partition === step.partition);
-  const partition = partitions.find((each) => nameOf(each) === step.partition);
-  const text: Phrase =
-    step.kind === 'leave' && own.length > 1
-      ? ['Brokers {0} leave the ISR. The ISR is now {1}.', brokersOf(own).join(', '), isrPhrase(step.isr)]
-      : describeStep(step, partition);
-  if (partitions.length === 1) return text;
-  const named: Phrase = ['{0}: {1}', step.partition, text];
-  const otherCount = new Set(beat.map((each) => each.partition)).size - 1;
-  if (otherCount === 0) return named;
-  if (otherCount === 1) return ['{0} Likewise in one other partition.', named];
-  return ['{0} Likewise in {1} other partitions.', named, otherCount];
+  const [text, ...others] = [...new Set(beat.map(({ partition }) => partition))].map((name) =>
+    describeInPartition(
+      beat.filter(({ partition }) => partition === name),
+      partitions,
+    ),
+  );
+  if (partitions.length === 1) return text!;
+  const named: Phrase = ['{0}: {1}', step.partition, text!];
+  if (others.length === 0) return named;
+  const areAlike = others.every((other) => JSON.stringify(other) === JSON.stringify(text));
+  if (others.length === 1)
+    return [areAlike ? '{0} Likewise in one other partition.' : '{0} One other partition changes too.', named];
+  return [
+    areAlike ? '{0} Likewise in {1} other partitions.' : '{0} {1} other partitions change too.',
+    named,
+    others.length,
+  ];
+}
+
+function describeInPartition(steps: Beat, partitions: readonly ScenePartition[]): Phrase {
+  const step = steps[0]!;
+  if (step.kind === 'leave' && steps.length > 1)
+    return ['Brokers {0} leave the ISR. The ISR is now {1}.', brokersOf(steps).join(', '), isrPhrase(step.isr)];
+  return describeStep(
+    step,
+    partitions.find((each) => nameOf(each) === step.partition),
+  );
+}
+
+function brokersOf(steps: Beat): readonly number[] {
+  return [...new Set(steps.map(({ broker }) => broker))].sort((one, other) => one - other);
 }
 
 /** What the key event means for a partition, if its own caption omits that. `steps` begins with the key event. */
