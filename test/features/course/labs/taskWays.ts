@@ -89,6 +89,15 @@ export const nearMisses: readonly NearMiss[] = [
   ['37.1', 4, 'an unclean election for all topics', both(without('leader-election'), before(electUnclean))],
   ['37.1', 5, 'a min ISR of 3', swap('replicas=2', 'replicas=3')],
   ['37.1', 6, 'unclean elections left on', after(set('clicks', 'unclean.leader.election.enable=true'))],
+  [
+    '37.1',
+    6,
+    'unclean elections left on for later topics',
+    after(
+      ...['payments', 'clicks'].map((topic) => set(topic, 'unclean.leader.election.enable=false')),
+      setDefault('unclean.leader.election.enable=true'),
+    ),
+  ],
   ['37.1', 7, 'a min ISR for all topics', swap(/kafka-configs.*/, setDefault('min.insync.replicas=2'))],
 
   ['38.1', 1, 'a tiny size limit of the brokers', after(setDefault('message.max.bytes=100'))],
