@@ -69,6 +69,8 @@ export interface StepProgress {
   /** How often the learner went back to the beginning of the step (`kafka-lab lab reset`). */
   readonly resets: number;
   readonly isSkipped?: boolean;
+  /** The learner has returned to the beginning of the step since skipping it. */
+  readonly isRetried?: boolean;
   /** The step was done before the learner opened its solution or skipped it. Version 0.1.0 did not record this. */
   readonly isDoneAlone?: boolean;
   /** How often the step was checked and was not done. */
@@ -142,6 +144,7 @@ const stepSchema = object({
   checks: array(object({ check: string(), holds: boolean(), says: string() })),
   answers: array(object({ text: string(), isRight: nullable(boolean()), isAfterSolution: optional(boolean()) })),
   isSkipped: optional(boolean()),
+  isRetried: optional(boolean()),
   isDoneAlone: optional(boolean()),
 });
 

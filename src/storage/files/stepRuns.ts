@@ -22,6 +22,14 @@ export interface StepRun {
   readonly problem?: string | undefined;
   /** The prompt has called the line with this command wrong. */
   readonly isRejected?: true;
+  readonly repair?: Repair | undefined;
+}
+
+/** What the prompt has advised after a rejected run. */
+export interface Repair {
+  readonly command: string;
+  /** The state of the cluster to which it applies. */
+  readonly position: string;
 }
 
 /** The `problem` of a consumer that has printed no record. */
@@ -78,9 +86,9 @@ export function addStepRun(home: string, labId: string, run: StepRun): void {
 }
 
 /** Marks the runs from this position on as rejected. */
-export function rejectStepRuns(folder: string, first: number): void {
+export function rejectStepRuns(folder: string, first: number, repair?: Repair): void {
   whileLocked(fileIn(folder), () => {
-    const runs = stepRunsIn(folder)?.map((run, at) => (at < first ? run : { ...run, isRejected: true }));
+    const runs = stepRunsIn(folder)?.map((run, at) => (at < first ? run : { ...run, isRejected: true, repair }));
     if (runs && runs.length > first) replaceText(fileIn(folder), JSON.stringify(runs));
   });
 }

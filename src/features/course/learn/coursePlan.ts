@@ -2,7 +2,7 @@ import type { Message } from '../../../base/text/phrase';
 import { shellLine } from '../../../base/text/shell';
 import { escapeControls } from '../../../base/text/visible';
 import { unlessFailed } from '../../../base/unlessFailed';
-import { latestLab } from '../../../storage/files/labProgress';
+import { latestLab, type Progress } from '../../../storage/files/labProgress';
 import { practiceLabId } from '../../../storage/locations/practiceFolder';
 import { activityIn } from '../../common/activity/current';
 import { labName } from '../../common/activity/lab';
@@ -11,6 +11,7 @@ import { firstDrill } from '../drills/format/firstDrill';
 import { pastResults } from '../drills/scoring/results';
 import { LabAttempt } from '../labs/attempt/labAttempt';
 import { dueCards } from '../labs/attempt/review';
+import { isCompleted, outcomeOf } from '../labs/attempt/score';
 import { type CourseLab, startCommand } from '../labs/catalog/course';
 import { type ListedLab, withLabProgress } from '../labs/catalog/listedLab';
 import { exercisesNamed } from '../practice/format/catalog';
@@ -26,6 +27,8 @@ export interface Offer {
   readonly command: string;
   /** The learner has begun it. */
   readonly isUnfinished?: boolean;
+  /** The learner has finished this lab before. */
+  readonly isRepeated?: boolean;
   /** The ids of the exercises that the learner no longer owes after skipping it. */
   readonly owedIds?: readonly string[];
 }
@@ -114,7 +117,8 @@ export function coursePlan(context: CliContext, course: readonly CourseLab[]): C
   const candidates: readonly (Offer | false | undefined)[] = [
     activeOffer(context, labs),
     roundComesFirst && unfinishedRound,
-    latest?.progress?.finishedMs === null && { ...labOffer(latest), isUnfinished: true },
+    latest?.progress?.finishedMs === null &&
+      !isOnlyReread(latest.progress) && { ...labOffer(latest), isUnfinished: true },
     progress.questionsDue > 0 && {
       kind: 'review',
       title: ['Review the missed questions'],
@@ -143,7 +147,13 @@ function labOffer(listed: ListedLab): Offer {
     kind: 'lab',
     title: [sentence, nameOf(listed), escapeControls(lab.front.title)],
     command: startCommand(lab),
+    ...(listed.state === 'done' && { isRepeated: true }),
   };
+}
+
+/** The learner has finished the lab, and has only gone back in it, or has opened it again without doing a step. */
+function isOnlyReread(progress: Progress): boolean {
+  return isCompleted(progress) || (progress.hasFinished === true && outcomeOf(progress).stepsDone === 0);
 }
 
 /** The exam, drill or lab that the learner is in. */
@@ -154,12 +164,13 @@ function activeOffer(context: CliContext, labs: readonly ListedLab[]): Offer | u
   const kind = activity.assessment?.();
   if (kind) return { ...shown, kind, title: [kind === 'exam' ? 'Continue the exam' : 'Continue the drill'] };
   const attempt = activity.labId && LabAttempt.find(context, context.home, activity.labId);
-  if (!attempt) return undefined;
+  if (!attempt || isOnlyReread(attempt.progress)) return undefined;
   const { step, lab, progress } = attempt;
   const { title } = labs.find(({ isActive }) => isActive)?.lab.front ?? lab.frontMatter;
   return {
     ...shown,
     kind: 'lab',
+    ...(progress.hasFinished && { isRepeated: true }),
     title: [
       'Lab {0}, step {1} of {2}: {3}',
       labName(progress.id),

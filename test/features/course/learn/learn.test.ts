@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { courseLabs } from '../../../../src/features/course/labs/catalog/course';
 import { exercisesNamed } from '../../../../src/features/course/practice/format/catalog';
 import { projectFolder } from '../../../process/sandbox';
+import { create } from '../labs/learner';
 import { oneLine, TypedShell } from '../labs/verdict/prompt';
 
 const withHints = { KAFKA_LAB_NO_HINTS: '' };
@@ -63,4 +64,29 @@ test('an exam has the short words, but none gives up a task', async () => {
   expect(await shell.typeAll('kafka-lab exam start example', 'skip')).toContain('does not apply here');
   expect(await shell.typeAll('answer 1', 'next', 'kafka-lab learn')).toContain('task 2 of 5');
   expect(shell.prompt).toBe('exam 2/5 $ ');
+});
+
+test('a skipped last step is done only after the learner has returned to it and solved it', async () => {
+  const shell = await TypedShell.open();
+  await shell.type('kafka-lab lab start 1');
+  const stateOfLab = async () => JSON.parse(await shell.type('kafka-lab lab list --format json')).data[0].state;
+  await shell.typeAll('kafka-lab lab goto 5', 'skip');
+  for (const line of ['kafka-lab status', 'kafka-lab lab check', 'kafka-lab lab next', 'kafka-lab lab skip']) {
+    await shell.type(line);
+    expect(await stateOfLab(), line).toBe('skipped');
+  }
+  await shell.typeAll('kafka-lab lab reset', 'kafka-lab broker stop 3', 'kafka-lab broker start 3');
+  expect(await stateOfLab()).toBe('done');
+});
+
+test('after the learner has reread a finished lab, the next lab is offered', async () => {
+  const shell = await TypedShell.open();
+  await shell.type('kafka-lab lab start 1');
+  const next = async () => JSON.parse(await shell.type('kafka-lab learn --format json')).data.next.command;
+  await shell.typeAll(create, 'kafka-lab lab goto 5', 'skip');
+  const afterLab = await next();
+  for (const line of ['kafka-lab lab goto 2', 'kafka-lab lab start 1', 'kafka-lab lab quit']) {
+    await shell.type(line);
+    expect(await next(), line).toBe(afterLab);
+  }
 });

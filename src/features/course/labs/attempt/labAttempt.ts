@@ -123,6 +123,12 @@ export class LabAttempt {
     return this.progress.finishedMs !== null && this.step === this.lab.steps.at(-1);
   }
 
+  /** The learner has skipped the last step. Its checks pass, but that is the solution's work. */
+  get endsWithSkip(): boolean {
+    const { isSkipped, isRetried, doneMs } = this.stepProgress;
+    return this.isFinished && isSkipped === true && !isRetried && doneMs === null;
+  }
+
   /** The first question of the step that has no answer yet. */
   get unansweredQuestion(): Question | undefined {
     return questionsOf(this.step)[this.stepProgress.answers.length];
@@ -148,7 +154,7 @@ export class LabAttempt {
     const answerResults = this.read((view) => gradeAnswers(view, this.step, this.stepProgress.answers));
     const nowMs = this.host.wallClock();
     const isLastStep = this.step === this.lab.steps.at(-1);
-    if (this.stepProgress.doneMs === null) this.markDone(answerResults, nowMs);
+    if (this.stepProgress.doneMs === null && !this.endsWithSkip) this.markDone(answerResults, nowMs);
     if (isLastStep) this.save({ finishedMs: this.progress.finishedMs ?? nowMs });
     return { checkResults, isDone, stuck, answerResults, isLastStep };
   }
@@ -203,7 +209,7 @@ export class LabAttempt {
     this.markPrepared(this.readStepStart(({ past }) => past.nextOffset())!);
     const { doneMs, answers } = this.stepProgress;
     const answerResults = doneMs === null ? this.read((view) => gradeAnswers(view, step, answers)) : [];
-    if (doneMs === null) this.updateStep({ isSkipped: true });
+    if (doneMs === null) this.updateStep({ isSkipped: true, ...(this.stepProgress.isRetried && { isRetried: false }) });
     if (nextStep) await this.beginStep(nextStep.number, allowShell);
     else this.save({ finishedMs: this.progress.finishedMs ?? this.host.wallClock() });
     return { commands, answerResults };
@@ -369,6 +375,7 @@ export class LabAttempt {
 
   private enterStep(number: number): void {
     this.save({ step: number });
+    if (this.stepProgress.isSkipped && !this.nextStep) this.updateStep({ isRetried: true });
     resetStepRuns(this.folder.path);
     if (!this.lab.frontMatter.operator) return;
     // The learner may have deleted the folder.

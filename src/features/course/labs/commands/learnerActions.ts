@@ -80,6 +80,7 @@ export function status(
 /** `kafka-lab lab check`: checks the step. @throws CheckFailed if a check fails or the learner is stuck */
 export function check(context: CliContext, { format }: FormatOption): Promise<void> {
   return withActiveLab(context, async ({ attempt, printer }) => {
+    if (attempt.endsWithSkip) return printEnd(context, { attempt, printer }, format);
     if (mustAskFirst(context, { attempt, printer }, format)) return askFirst(context);
     if (!attempt.unansweredQuestion && (await reportsFailedCommand({ attempt, printer }, format))) {
       attempt.countFailedCheck();
@@ -102,6 +103,7 @@ export function check(context: CliContext, { format }: FormatOption): Promise<vo
 /** `kafka-lab lab next`: goes on to the next step if this one is done. @throws CheckFailed like `check` */
 export function next(context: CliContext, { format, shell }: FormatOption & ConsentOptions): Promise<void> {
   return withActiveLab(context, async ({ attempt, printer }) => {
+    if (attempt.endsWithSkip) return printEnd(context, { attempt, printer }, format);
     if (mustAskFirst(context, { attempt, printer }, format)) return askFirst(context);
     const oldStep = attempt.step;
     const hasUnreadText = attempt.stepProgress.doneMs === null && printer.hasTextAfter(oldStep);
@@ -141,7 +143,7 @@ export function next(context: CliContext, { format, shell }: FormatOption & Cons
 export function skip(context: CliContext, options: FormatOption & ConsentOptions): Promise<void> {
   const { format, shell } = options;
   return withActiveLab(context, async ({ attempt, printer }) => {
-    if (await attempt.hasReachedGoal()) return next(context, options);
+    if (attempt.endsWithSkip || (await attempt.hasReachedGoal())) return next(context, options);
     const { step } = attempt;
     const wasDone = attempt.stepProgress.doneMs !== null;
     const takesWorkBack = attempt.readStepStart(clusterFingerprint) !== attempt.read(clusterFingerprint);
@@ -155,6 +157,11 @@ export function skip(context: CliContext, options: FormatOption & ConsentOptions
     printer.printStep();
     return askOpenQuestion(context, { attempt, printer });
   });
+}
+
+function printEnd(context: CliContext, { attempt, printer }: LabContext, format: FormatOption['format']): void {
+  if (format === 'json') printLabJson(context, attempt);
+  else printer.printEnd();
 }
 
 /** The solutions ran in a temporary folder, so only an operator's folder has the files that they wrote. */

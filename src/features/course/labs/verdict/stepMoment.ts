@@ -45,7 +45,7 @@ export function momentOf(attempt: LabAttempt): StepMoment {
   });
 }
 
-function positionOf(view: StoredCluster): string {
+export function positionOf(view: StoredCluster): string {
   return `${view.past.nextOffset()} ${view.nowMs}`;
 }
 

@@ -17,6 +17,7 @@ import {
   stopOfAllBrokers,
 } from './reasons';
 import { type Remark, remarkOnDeadEnd, remarkOnMiss, remarkOnTypo, remarkOnValue } from './remarks';
+import { repairAfter } from './repair';
 import { isSameCall } from './slips';
 import { noteAsRun, noteTypedLine, type StepCommand, StepCommands } from './stepCommands';
 import { momentOf, type StepMoment } from './stepMoment';
@@ -50,7 +51,7 @@ export class LineJudge {
     const verdict = await this.verdictOn(attempt, text, exitCode, before);
     const isSameStep = before?.lab === attempt.progress.id && before.step === attempt.step.number;
     if (isSameStep && (verdict.kind === 'wrong' || verdict.kind === 'harmful'))
-      rejectStepRuns(attempt.folder.path, before.runCount);
+      rejectStepRuns(attempt.folder.path, before.runCount, repairAfter(attempt, verdict));
     return verdict;
   }
 
@@ -60,7 +61,7 @@ export class LineJudge {
     exitCode: number,
     before: StepMoment | undefined,
   ): Promise<Verdict> {
-    if (attempt.stepProgress.doneMs !== null) return nothing;
+    if (attempt.stepProgress.doneMs !== null || attempt.endsWithSkip) return nothing;
     const after = momentOf(attempt);
     const start = before?.lab === after.lab && before.step === after.step ? before : after;
     if (start === before) noteTypedLine(attempt, text, exitCode, before.runCount);
