@@ -116,6 +116,7 @@ describe.skipIf(!browserPath)('a new user with only the HTML file', () => {
       expect(await guide.textContent()).not.toContain('seed');
       await guide.getByText('More', { exact: true }).click();
       await visitor.press('Skip the task');
+      await visitor.press('Skip the task', visitor.dialog);
     }
     await guide.getByLabel('Your name').fill('Kim');
     await visitor.press('Hand in');

@@ -361,7 +361,8 @@ describe.skipIf(!browserPath)('the page', () => {
     await terminal.waitForText('✓ Right');
     await visitor.waitForText(guide, 'Finish the round');
     await terminal.run('');
-    await terminal.waitForText('You knew 0 of 2');
+    await visitor.waitForText(guide, 'You knew 0 of 2');
+    await visitor.press('Close the result');
     await visitor.waitForText(guide, '1. Create a topic');
   });
 

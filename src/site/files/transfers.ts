@@ -5,7 +5,13 @@ import { offerDownload } from '../page/download';
 import { engine } from '../page/engineClient';
 import { removeNotice, showNotice } from '../page/notices';
 import { language } from '../page/preferences';
-import { activePlace, onCommandEnd, runInTerminal } from '../terminal/page/openTerminals';
+import {
+  activePlace,
+  freeAllTerminals,
+  hasTakenTerminal,
+  onCommandEnd,
+  runInTerminal,
+} from '../terminal/page/openTerminals';
 import type { Safeguard, UserFile } from './fileService';
 
 /** Downloads the cluster, or the active lab with its progress. */
@@ -29,6 +35,8 @@ export async function withFailureNotice(action: Promise<Result<unknown, Phrase>>
 
 /** Runs a command that replaces the cluster, if the present one could be kept. Returns whether it succeeded. */
 export async function replaceCluster({ commands }: Safeguard, words: readonly string[]): Promise<boolean> {
+  // A cluster cannot be replaced while a command has it open.
+  await freeAllTerminals();
   for (const command of [...commands, [...words, '--force']]) {
     if (!(await succeedsInTerminal(shellText(command)))) return false;
   }
@@ -49,6 +57,7 @@ function succeedsInTerminal(line: string): Promise<boolean> {
 /** Says where the user's work is after `replaceCluster`. */
 export function safeguardTexts({ snapshot, leavesLab, leavesLink }: Safeguard): readonly Phrase[] {
   const texts: Phrase[] = [];
+  if (hasTakenTerminal()) texts.push(['This ends the commands that run in the terminals.']);
   if (leavesLink) texts.push(['This leaves the cluster of the link.']);
   if (leavesLab) texts.push(['This leaves the lab or drill. Your progress is kept.']);
   if (snapshot !== undefined)

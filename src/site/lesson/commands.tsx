@@ -1,10 +1,10 @@
 import type { ComponentChildren, TargetedSubmitEvent } from 'preact';
 import type { Message } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
-import { confirmFirst } from '../page/confirmation';
 import { translate } from '../page/preferences';
 import { unbrokenWords } from '../page/unbrokenWords';
-import { runInTerminal, typeIntoTerminal } from '../terminal/page/openTerminals';
+import { typeIntoTerminal } from '../terminal/page/openTerminals';
+import { runAction } from './costs';
 
 interface CommandProps {
   readonly command: string;
@@ -31,16 +31,12 @@ interface RunButtonProps {
   readonly command: string;
   readonly label: Message;
   readonly look?: 'primary' | 'quiet' | undefined;
-  /** What the command discards. The button then asks first. */
-  readonly loss?: Message | undefined;
 }
 
 /** A button that runs a command in the terminal, where the user sees it. */
-export function RunButton({ command, label, look, loss }: RunButtonProps) {
-  const run = () => runInTerminal(command);
-  const ask = loss && (() => confirmFirst({ title: label, texts: [loss], label, run }));
+export function RunButton({ command, label, look }: RunButtonProps) {
   return (
-    <button type="button" class={look && `site-${look}`} title={command} onClick={ask ?? run}>
+    <button type="button" class={look && `site-${look}`} title={command} onClick={() => runAction(command, label)}>
       {unbrokenWords(translate(label))}
     </button>
   );
@@ -71,7 +67,7 @@ export function AnswerForm({ onAnswer }: { readonly onAnswer: (value: string) =>
 /** Asks for the learner's name, and writes all their work into one file for the trainer. */
 export function HandInForm() {
   const handIn = withFields((field) =>
-    runInTerminal(shellText(['kafka-lab', 'lab', 'hand-in', '--all', '--name', field('name')])),
+    runAction(shellText(['kafka-lab', 'lab', 'hand-in', '--all', '--name', field('name')]), ['Hand in']),
   );
   return (
     <>

@@ -40,7 +40,7 @@ export function ContinueCourse() {
   if (!answer?.ok) return null;
   const { progress, offers } = answer.value;
   const next = offers[0]!;
-  const lab = offers.find(({ kind }) => kind === 'lab');
+  const lab = offers.find(({ kind, isRepeated }) => kind === 'lab' && !isRepeated);
   return (
     <>
       <p class="site-faint site-whole-line">{progress.map((sentence) => translate(sentence)).join(' ')}</p>

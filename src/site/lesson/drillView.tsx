@@ -55,11 +55,7 @@ export function DrillView({ drill }: { readonly drill: DrillLesson }) {
             ) : (
               <>
                 <RunButton command={`${end} --give-up`} label={['Give up, and see the cause']} />
-                <RunButton
-                  command="kafka-lab drill quit"
-                  label={['Leave the drill']}
-                  loss={['The drill ends without a score. You cannot continue it.']}
-                />
+                <RunButton command="kafka-lab drill quit" label={['Leave the drill']} />
               </>
             )}
           </div>

@@ -16,6 +16,7 @@ import { type Lesson, lacksAnswer } from './lesson';
 import { useNews } from './news';
 import { PracticeView } from './practiceView';
 import { openReview, ReviewView } from './reviewView';
+import { RoundResult, useRoundResult } from './roundResult';
 import { StoryView } from './storyView';
 import { Welcome } from './welcome';
 
@@ -35,6 +36,7 @@ export function Guide() {
   useEffect(() => openReview.set(undefined), [lessonPage]);
   const review = useObservable(openReview);
   const page = review ? `review ${JSON.stringify(review.next?.question.text)}` : lessonPage;
+  const [result, closeResult] = useRoundResult(lesson, lessonPage);
   const counted = useObservable(countedPartition);
   const showsLesson = tab === 'Now' && counted === undefined;
   useEffect(showLesson, [page, counted]);
@@ -53,7 +55,8 @@ export function Guide() {
       {tab === 'Now' && counted !== undefined && <FailureTable key={counted} partition={counted} />}
       {showsLesson && answer?.ok === false && <Problem text={answer.error} />}
       {showsLesson && review && <ReviewView key={page} review={review} />}
-      {showsLesson && !review && lesson && (
+      {showsLesson && !review && result && <RoundResult result={result} onClose={closeResult} />}
+      {showsLesson && !review && !result && lesson && (
         <LessonView key={page} lesson={withNewTicks(lesson, newest)} isPlaying={lesson !== newest} />
       )}
       {tab === 'Labs' && <LabList onStart={showLesson} />}

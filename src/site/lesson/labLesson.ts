@@ -15,6 +15,7 @@ import {
   questionsOf,
 } from '../../features/course/labs/format/lab';
 import { isQuestionHeldBack } from '../../features/course/labs/verdict/openQuestion';
+import { openRepair } from '../../features/course/labs/verdict/repair';
 import { type StepCommand, StepCommands } from '../../features/course/labs/verdict/stepCommands';
 import type { LabLesson, QuestionPart, ShownEntry, ShownPart, ShownStep } from './lesson';
 import { inlineRichText, richText, visibleText } from './richText';
@@ -81,6 +82,7 @@ function shownStep(attempt: LabAttempt, commands: StepCommands): ShownStep {
     failedChecks: stepProgress.failedChecks,
     ticks,
     failedCommands,
+    repair: isDone ? undefined : openRepair(attempt, commands),
     goals: checkedGoals(attempt),
     hints: [...stepProgress.hints.map((index) => shownParts(attempt, step.hints[index]?.parts ?? [])), ...toolHints],
     hasToolHint: toolHints.length > 0,

@@ -9,7 +9,6 @@ import { ContinueCourse } from './course';
 import { CourseEnd } from './courseEnd';
 import { commandsIn, type LabLesson, lacksAnswer, type ShownPart, type ShownStep } from './lesson';
 import { Parts } from './parts';
-import { SolutionButton } from './solutionButton';
 import { StepParts } from './stepParts';
 import { InlineText } from './text';
 
@@ -99,13 +98,7 @@ function LabActions({
         )}
         {step.number !== steps[0]!.number && <RunButton command="kafka-lab lab back" label={['Previous step']} />}
         <RunButton command="kafka-lab lab reset" label={['Start the step again']} />
-        {!end && (
-          <RunButton
-            command="kafka-lab lab skip"
-            label={['Skip the step']}
-            loss={step.isDone ? undefined : ['Your changes in this step are taken back, and it gives no points.']}
-          />
-        )}
+        {!end && <RunButton command="kafka-lab lab skip" label={['Skip the step']} />}
         <RunButton command="kafka-lab lab quit" label={['Leave the lab']} />
       </div>
       <HandInForm />
@@ -156,12 +149,14 @@ interface StepButtonsProps {
 }
 
 function StepButtons({ step, command, isPlaying }: StepButtonsProps) {
-  const { awaits, isDone, failedChecks, hasToolHint } = step;
-  const hasCommand = command !== undefined && step.isOpen && !isPlaying;
-  const mustWrite = hasCommand && command === '';
+  const { awaits, isDone, failedChecks, hasToolHint, repair } = step;
+  const hasCommand = (repair ?? command) !== undefined && step.isOpen && !isPlaying;
+  const mustWrite = hasCommand && repair === undefined && command === '';
   return (
     <>
-      {hasCommand && !mustWrite && <RunButton command={command} label={['Run']} look="primary" />}
+      {hasCommand && !mustWrite && (
+        <RunButton command={repair ?? command!} label={[repair ? 'Run the repair' : 'Run']} look="primary" />
+      )}
       {mustWrite && (
         <RunButton command="kafka-lab lab hint" label={[hasToolHint ? 'Show the command' : 'Which tool?']} />
       )}
@@ -182,7 +177,7 @@ function StepButtons({ step, command, isPlaying }: StepButtonsProps) {
       {!isDone && !isPlaying && (
         <>
           {!mustWrite && <RunButton command="kafka-lab lab hint" label={['Hint']} look="quiet" />}
-          <SolutionButton costsPoints={step.hasOpenPoints} />
+          <RunButton command="kafka-lab lab solution" label={['Solution']} look="quiet" />
           {failedChecks > 0 && (
             <p class="site-faint site-whole-line">{translate(['The last check failed. The terminal shows why.'])}</p>
           )}

@@ -84,6 +84,8 @@ export interface ShownStep {
   readonly ticks: readonly number[];
   /** Those of them that have ended only with an error which the step does not expect. */
   readonly failedCommands: readonly number[];
+  /** After a mistake: the command that the terminal has advised. */
+  readonly repair: string | undefined;
   /** The result of the last check. Empty before the first one. */
   readonly goals: readonly { readonly text: RichText; readonly isReached: boolean }[];
   readonly hints: readonly (readonly ShownPart[])[];
@@ -174,6 +176,8 @@ export interface PracticeLesson {
   readonly isDone: boolean;
   /** The next hint shows the commands. */
   readonly isSolutionNext: boolean;
+  /** All exercises, once the last one is done. */
+  readonly result: readonly { readonly title: string; readonly isKnown: boolean }[] | undefined;
 }
 
 export interface PracticeOverview {

@@ -6,10 +6,10 @@ import { cardKeyOf, exercisesNamed } from '../../features/course/practice/format
 import { textsIn } from '../../features/course/practice/format/exercise';
 import { practiceServer } from '../../features/course/practice/format/variation';
 import { readPractice } from '../../features/course/practice/round/practiceFile';
-import { lastHint, Round } from '../../features/course/practice/round/round';
+import { exerciseOf, lastHint, Round } from '../../features/course/practice/round/round';
 import { stateOf } from '../../features/course/practice/round/schedule';
 import type { PracticeLesson, PracticeOverview } from './lesson';
-import { richText } from './richText';
+import { richText, visibleText } from './richText';
 
 /** What the guide shows of the running round. */
 export function practiceLesson(context: CliContext): PracticeLesson {
@@ -27,6 +27,12 @@ export function practiceLesson(context: CliContext): PracticeLesson {
     isQuestion: exercise.answer !== undefined,
     isDone: item.isDone,
     isSolutionNext: item.hints + 1 >= lastHint,
+    result: items.every(({ isDone }) => isDone)
+      ? items.map((each) => ({
+          title: visibleText(textsIn(exerciseOf(each), language).title),
+          isKnown: !each.isMissed,
+        }))
+      : undefined,
   };
 }
 

@@ -225,7 +225,6 @@ export const siteSentences = {
   'Show the command': '명령 보기',
   'Which tool?': '도구 힌트',
   'The last check': '마지막 검사 결과',
-  'Open the solution?': '해답을 볼까요?',
   'Open the solution': '해답 보기',
   'After that, this step gives no more points. A hint costs nothing.':
     '해답을 보면 이 단계의 남은 점수를 받을 수 없습니다. 힌트는 감점이 없습니다.',
@@ -246,4 +245,20 @@ export const siteSentences = {
   'Skip the exercise': '문제 건너뛰기',
   'A round of practice is running. Leave it first: kafka-lab practice quit':
     '연습이 진행 중입니다. 먼저 연습을 멈추세요: kafka-lab practice quit',
+  'Run the repair': '복구 명령 실행',
+  'Close the result': '결과 닫기',
+  'Your changes in this step are taken back.': '이 단계에서 바꾼 내용이 취소됩니다.',
+  'The cluster returns to the beginning of an earlier step. Your changes since then are taken back.':
+    '클러스터가 앞 단계의 시작 상태로 돌아갑니다. 그 뒤에 바꾼 내용은 취소됩니다.',
+  'This also hands in your unfinished exam. Its open tasks give no points.':
+    '끝내지 않은 시험도 함께 제출됩니다. 풀지 않은 문항은 점수가 없습니다.',
+  'You cannot return to this task, and a missing answer gives no points.':
+    '이 문항으로 돌아올 수 없고, 답하지 않은 부분은 점수가 없습니다.',
+  'The drill ends, and you get the score for what you have done so far.':
+    '훈련이 끝나고, 지금까지 한 작업으로 점수를 매깁니다.',
+  'Your changes in this exercise are taken back.': '이 문제에서 바꾼 내용이 취소됩니다.',
+  'The exercise counts as missed, and you see its solution.': '틀린 문제로 기록되고 풀이가 표시됩니다.',
+  'Both terminals are busy, so this waits. Ctrl-C also cancels it: {0}':
+    '두 터미널이 모두 사용 중이어서 이 명령은 대기합니다. Ctrl-C를 누르면 이 명령도 취소됩니다: {0}',
+  'This ends the commands that run in the terminals.': '터미널에서 실행 중인 명령이 종료됩니다.',
 } as const;

@@ -66,7 +66,28 @@ export function typeIntoTerminal(command: string): void {
 
 /** Runs a command as if the user had typed it. If the active terminal is taken, the other one runs it. */
 export function runInTerminal(command: string): void {
-  freeTerminal().offer(command, { runs: true });
+  const view = freeTerminal();
+  if (isTaken(view))
+    view.say(translate(['Both terminals are busy, so this waits. Ctrl-C also cancels it: {0}', command]));
+  view.offer(command, { runs: true });
+}
+
+export const hasTakenTerminal = (): boolean => openTerminals.value.some(isTaken);
+
+/** Presses Ctrl-C in each terminal that a command keeps, and waits until these commands have ended. */
+export async function freeAllTerminals(): Promise<void> {
+  const ends = openTerminals.value.filter(isTaken).map(
+    (view) =>
+      new Promise<void>((resolve) => {
+        const stop = view.state.subscribe((state) => {
+          if (state !== 'prompt') return;
+          stop();
+          resolve();
+        });
+        view.press('\u0003');
+      }),
+  );
+  await Promise.all(ends);
 }
 
 /** Like `runInTerminal`, but the command never waits for a terminal. It must need no input. */
