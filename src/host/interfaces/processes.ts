@@ -202,6 +202,25 @@ export interface ProgramSupport {
   /** Fills a new folder with programs that refuse to reach other computers. */
   writeRefusingStandIns(folder: string, language: string | undefined): void;
   guardDocker(folder: string, pathFolder: string, launcher: string): DockerOnPath;
+  /** Runs a command without a terminal and without input. All that it has started ends with it. It needs bash. */
+  runToEnd(
+    words: readonly string[],
+    place: Pick<CommandState, 'folder' | 'environment'>,
+    limits: RunLimits,
+  ): Promise<EndedRun>;
+}
+
+export interface RunLimits {
+  /** Real time. */
+  readonly ms: number;
+  readonly outputBytes: number;
+}
+
+export interface EndedRun {
+  /** Standard output and standard error, in their order. */
+  readonly output: Uint8Array;
+  readonly exitCode: number;
+  readonly exceededLimit: keyof RunLimits | undefined;
 }
 
 export interface DockerOnPath {

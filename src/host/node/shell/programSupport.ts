@@ -4,6 +4,7 @@ import { succeeds } from '../../../base/unlessFailed';
 import type { ProgramSupport } from '../../interfaces/processes';
 import { writeClockPrograms } from './clockPrograms';
 import { DockerGuard } from './dockerGuard';
+import { runInOwnGroup } from './ownGroup';
 import { writeRefusingStandIns } from './refusingStandIns';
 
 export const programSupport: ProgramSupport = {
@@ -13,5 +14,6 @@ export const programSupport: ProgramSupport = {
   writeClockPrograms: (pathFolder, launcher, shellId) =>
     writeClockPrograms(pathFolder, launcher, { runsTools: shellId !== undefined, id: shellId ?? process.pid }),
   writeRefusingStandIns: (folder, language) => writeRefusingStandIns(folder, language),
+  runToEnd: (...settings) => runInOwnGroup(...settings),
   guardDocker: (...settings) => new DockerGuard(...settings),
 };
