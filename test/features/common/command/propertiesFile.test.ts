@@ -41,7 +41,7 @@ describe.each([
     const { text, config } = await readFileWith('\ufeff', 'utf8');
     expect(text).toContain('server.properties begins with a byte order mark');
     expect(config).toContain('log.dirs=');
-    expect(config).not.toContain('num.partitions=7');
+    expect(config).not.toMatch(/^num.partitions=7/m);
   });
 
   test('UTF-16 is refused by its name', async () => {

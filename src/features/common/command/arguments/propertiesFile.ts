@@ -20,8 +20,10 @@ export function propertiesIn(
   if (utf16Mark.test(text)) throw new CliRefusal(utf16Problem(path));
   const parsed = parseProperties(text);
   if (!parsed.ok) throw new CliRefusal(['{0} cannot be read: {1}', path, parsed.error.message]);
-  if (!utf8Mark.test(text)) return parsed.value;
-  warn?.(['{0} begins with a byte order mark, so Kafka ignores its first line. Save it as UTF-8 without a BOM', path]);
-  // The line may have a password, which its changed name would no longer mark as a secret.
-  return new Map([...parsed.value].filter(([name]) => !utf8Mark.test(name)));
+  if (utf8Mark.test(text))
+    warn?.([
+      '{0} begins with a byte order mark, so Kafka ignores its first line. Save it as UTF-8 without a BOM',
+      path,
+    ]);
+  return parsed.value;
 }
