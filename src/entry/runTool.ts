@@ -114,9 +114,6 @@ export async function runTool(
     noteWaitingRecords: (areWaiting) => session.waitingWriters.noteOwn(areWaiting),
     ...toolInput(streams, watcher),
     checkError: () => output.checkError(),
-    get isTerminal() {
-      return isTerminal(0) && isTerminal(1);
-    },
     get columns() {
       return terminalColumns(streams);
     },

@@ -4,17 +4,17 @@ import type { AdminClientSettings } from '../clients/adminSettings';
 import type { BootstrapOptions } from '../parsing/parseOutcome';
 import { loadProperties } from './inputFiles';
 import { orThrow } from './thrown';
-import type { ToolContext } from './tool';
+import type { BasicContext, ToolCall, ToolCluster } from './tool';
 
 /** One run of a tool with its admin client. */
 export interface Session {
-  readonly context: ToolContext;
+  readonly context: BasicContext;
   readonly admin: AdminClient;
 }
 
 /** The servers and the properties of a tool's client. @throws Thrown if the properties file cannot be read */
 export function clientSettings(
-  context: ToolContext,
+  context: ToolCall,
   bootstrapServers: string,
   propertiesFile: string | undefined,
   endpointType: EndpointType = 'broker',
@@ -25,7 +25,7 @@ export function clientSettings(
 
 /** Opens a tool's admin client. @throws Thrown if the client cannot be created */
 export function openAdmin(
-  context: ToolContext,
+  context: ToolCall & ToolCluster,
   bootstrapServers: string,
   propertiesFile: string | undefined,
   clientId?: string,
@@ -39,7 +39,7 @@ export function openAdmin(
 
 /** Opens an admin client for brokers or controllers. @throws Thrown if the client cannot be created */
 export function openAdminFor(
-  context: ToolContext,
+  context: ToolCall & ToolCluster,
   { bootstrapServer, bootstrapController, commandConfig }: BootstrapOptions,
 ): AdminClient {
   const endpointType = bootstrapServer === undefined ? 'controller' : 'broker';

@@ -14,7 +14,7 @@ import { partitionText, type TopicPartition } from '../../base/protocol/topicPar
 import { jacksonReleases } from '../parsing/toolVersion';
 import { runtimeException, unreadableFile } from './javaExceptions';
 import { adminOperationException, Thrown } from './thrown';
-import type { ToolContext } from './tool';
+import type { ToolCall } from './tool';
 
 /** Messages about a file that the tool cannot use. */
 export interface ElectionFileTexts {
@@ -31,11 +31,7 @@ export interface ElectionFileTexts {
  * Reads a file like {"partitions":[{"topic":"t","partition":0}]} (parseReplicaElectionData of the election tools).
  * @throws Thrown with the real tool's Java exception, if the file is unreadable or invalid
  */
-export function readElectionFile(
-  context: ToolContext,
-  path: string,
-  texts: ElectionFileTexts,
-): readonly TopicPartition[] {
+export function readElectionFile(context: ToolCall, path: string, texts: ElectionFileTexts): readonly TopicPartition[] {
   const { profile } = context;
   const wrapped = (thrown: JavaException) =>
     new Thrown(texts.wrapsReadErrorsInRuntimeException ? runtimeException(thrown) : thrown);

@@ -11,7 +11,7 @@ import { exceptionOf } from '../clients/exceptions';
 import { executionException } from './futureCalls';
 import { runtimeException } from './javaExceptions';
 import { commandFailed, Thrown } from './thrown';
-import type { ToolContext } from './tool';
+import type { ToolCall, ToolOutput } from './tool';
 
 /** Messages of kafka-leader-election and kafka-preferred-replica-election. */
 export interface ElectionTexts {
@@ -36,7 +36,7 @@ export interface ElectionTexts {
  * @throws Thrown if an election failed, after all results are printed
  */
 export function* electLeaders(
-  context: ToolContext,
+  context: ToolCall & ToolOutput,
   client: AdminClient,
   { type, partitions }: { readonly type: ElectionType; readonly partitions: readonly TopicPartition[] | null },
   texts: ElectionTexts,

@@ -4,10 +4,10 @@ import { JsonMappingError, type JsonMessageStyle, jsonInt } from '../../base/jvm
 import { parseProperties } from '../../base/jvm/properties';
 import { unreadableFile } from './javaExceptions';
 import { adminOperationException, Thrown } from './thrown';
-import type { ToolContext } from './tool';
+import type { ToolCall } from './tool';
 
 /** Reads a properties file (Utils.loadProps). @throws Thrown if the file is missing or malformed */
-export function loadProperties(context: ToolContext, path: string): ReadonlyMap<string, string> {
+export function loadProperties(context: ToolCall, path: string): ReadonlyMap<string, string> {
   const text = context.readFile(path, 'latin1');
   if (text === undefined) throw new Thrown(fileReadError(path));
   const parsed = parseProperties(text);
@@ -16,7 +16,7 @@ export function loadProperties(context: ToolContext, path: string): ReadonlyMap<
 }
 
 /** Reads a text file (Utils.readFileAsString). @throws Thrown if the file cannot be read */
-export function readTextFile(context: ToolContext, path: string): string {
+export function readTextFile(context: ToolCall, path: string): string {
   const text = context.readFile(path);
   if (text === undefined) throw new Thrown(unreadableFile(path));
   return text;
@@ -34,7 +34,7 @@ export function wrapJsonErrors<T>(decode: () => T): T {
 
 /** Checks that the field "version" of a JSON file is 1 or missing. @throws Thrown, JsonMappingError */
 export function requireJsonVersion(
-  profile: ToolContext['profile'],
+  profile: ToolCall['profile'],
   fields: ReadonlyMap<string, JsonNode>,
   messageStyle: JsonMessageStyle,
 ): void {

@@ -1,14 +1,14 @@
 import { type JavaException, stackTraceText } from '../../base/jvm/exception';
 import { logLine } from '../../base/text/logLine';
-import type { ToolContext } from './tool';
+import type { ToolCluster, ToolOutput } from './tool';
 
-export function printLines(context: ToolContext, lines: Iterable<string>): void {
+export function printLines(context: ToolOutput, lines: Iterable<string>): void {
   for (const line of lines) context.out(line);
 }
 
 /** Prints a log4j line to standard error. If there is an exception, it follows on the next line. */
 export function printLog(
-  context: ToolContext,
+  context: ToolOutput & ToolCluster,
   level: 'WARN' | 'ERROR',
   message: string,
   logger: string,

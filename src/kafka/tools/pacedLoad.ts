@@ -6,7 +6,7 @@ import { exponentialBackoffMs } from '../clients/backoff';
 import { type Properties, readText } from '../clients/configDef';
 import type { ProducerClient } from '../clients/producer/producerClient';
 import { pauseForInterval } from './pausingWork';
-import type { ToolContext } from './tool';
+import type { ToolCluster, ToolPace } from './tool';
 
 /** The most that one run of a load tool writes. */
 export interface LoadLimits {
@@ -33,7 +33,7 @@ const recordsPerStopCheck = 5000;
 export const recordsAtRateZero = 2;
 
 /** Chooses how a tool keeps its rate. The producer's linger.ms shows only at an even rate. */
-export function* choosePacing(context: ToolContext, properties: Properties, plannedMs: number): Waiting<Pacing> {
+export function* choosePacing(context: ToolPace, properties: Properties, plannedMs: number): Waiting<Pacing> {
   const isCutShort = context.timeLimitMs !== undefined && context.timeLimitMs < plannedMs;
   const retriesMs = Number(readText(properties, 'delivery.timeout.ms') ?? defaultDeliveryTimeoutMs);
   const isInScript =
@@ -50,7 +50,7 @@ const fastRecordsPerSecond = 1000;
  * @param throughput records/s; negative for no limit. Such a load takes time only on a live clock
  */
 export function* asLoad<T>(
-  context: ToolContext,
+  context: ToolCluster & ToolPace,
   throughput: number,
   isPaced: boolean,
   write: () => Waiting<T>,
@@ -77,7 +77,7 @@ export function* finishSecond(producer: ProducerClient, endMs: (nowMs: number) =
 }
 
 /** The wait of a tool with a rate of 0. Returns the exit code. */
-export function* waitForSignal(context: ToolContext, producer: ProducerClient): Waiting<number> {
+export function* waitForSignal(context: ToolPace, producer: ProducerClient): Waiting<number> {
   yield* producer.flush();
   for (;;) {
     const exitCode = yield* pauseForInterval(context, longestPauseMs);
@@ -100,7 +100,7 @@ export class PacedLoad {
   private protection: { readonly untilMs: number; readonly end: () => void } | undefined;
 
   private constructor(
-    private readonly context: ToolContext,
+    private readonly context: ToolCluster & ToolPace,
     private readonly producer: ProducerClient,
     private readonly recordsPerSecond: number,
     private readonly movesClock: boolean,
@@ -109,7 +109,7 @@ export class PacedLoad {
 
   /** Returns undefined for the pacing 'each-second'. */
   static *start(
-    context: ToolContext,
+    context: ToolCluster & ToolPace,
     producer: ProducerClient,
     recordsPerSecond: number,
     pacing: Pacing,

@@ -1,7 +1,7 @@
 import { atOnce, awaited, type Wait, type Waiting } from '../../base/waiting';
-import type { ToolContext } from './tool';
+import type { ToolCluster, ToolPace } from './tool';
 
-/** The arguments of `ToolContext.pause`. */
+/** The arguments of `ToolPace.pause`. */
 export interface Pause {
   readonly ms: number;
   readonly isWoken?: () => boolean;
@@ -14,7 +14,7 @@ export type PausingWork<T> = Generator<Pause | Wait, T, number | undefined>;
  * Runs the work of a group member. Other commands block until it has rejoined its group or committed. If they share
  * its thread, as in a browser, a promise cannot continue meanwhile, but a generator can.
  */
-export function* runWithPauses<T>(context: ToolContext, work: PausingWork<T>): Waiting<T> {
+export function* runWithPauses<T>(context: ToolCluster & ToolPace, work: PausingWork<T>): Waiting<T> {
   const { clock } = context.environment;
   const startMs = clock.nowMs;
   let step = yield* untilPause(work);
@@ -63,7 +63,7 @@ function* untilPause<T>(work: PausingWork<T>, exitCode?: number): Waiting<Iterat
 }
 
 /** The pause of a tool that runs until a signal. Returns the exit code after that. */
-export function pauseForInterval(context: ToolContext, ms: number): Waiting<number | undefined> {
+export function pauseForInterval(context: ToolPace, ms: number): Waiting<number | undefined> {
   if (context.timeLimitMs === undefined) return awaited(context.pause(ms));
   return context.pauseInScript(Math.max(1, ms), { endsAtChange: false });
 }

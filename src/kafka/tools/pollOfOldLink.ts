@@ -1,7 +1,7 @@
 import type { Waiting } from '../../base/waiting';
 import type { ConsumerClient } from '../clients/consumer/consumerClient';
 import type { ConsumedRecord } from '../clients/consumer/fetcher';
-import type { ToolContext } from './tool';
+import type { ToolCluster, ToolPace } from './tool';
 
 /** The cluster's own timers wake no sleeper. So the consumer looks after this time, and later less often. */
 const firstPauseMs = 500;
@@ -11,7 +11,7 @@ const firstPauseMs = 500;
  * @returns the next record, undefined after the timeout, or the exit code after a signal
  */
 export function* pollOfOldLink(
-  { environment: { clock }, pauseInScript }: ToolContext,
+  { environment: { clock }, pauseInScript }: ToolCluster & ToolPace,
   consumer: ConsumerClient,
   timeoutMs: number,
 ): Waiting<ConsumedRecord | number | undefined> {

@@ -5,7 +5,7 @@ import type { OutputLine, ParseOutcome } from '../parsing/parseOutcome';
 import { openAdminFor } from './adminSession';
 import { failUncaught } from './failures';
 import { Thrown, type ThrownIn, ToolExit } from './thrown';
-import type { ToolContext } from './tool';
+import type { BasicContext, ToolOutput } from './tool';
 
 /**
  * Prints a tool's exception and returns the exit code.
@@ -13,7 +13,7 @@ import type { ToolContext } from './tool';
  * @param options undefined if reading the options failed
  */
 export type ExceptionHandler<O> = (
-  context: ToolContext,
+  context: BasicContext,
   thrown: JavaException,
   thrownIn: ThrownIn,
   options?: O,
@@ -24,7 +24,7 @@ export type ExceptionHandler<O> = (
  * @param run runs the command; may return an exit code, default 0
  */
 export async function runCommand<O>(
-  context: ToolContext,
+  context: BasicContext,
   parsed: ParseOutcome<O>,
   run: (options: O) => Waiting<unknown> | Promise<number> | number | undefined,
   fail: ExceptionHandler<O> = failUncaught,
@@ -58,7 +58,7 @@ export async function runCommand<O>(
   }
 }
 
-function print(context: ToolContext, lines: readonly OutputLine[]): void {
+function print(context: ToolOutput, lines: readonly OutputLine[]): void {
   for (const line of lines) {
     if (line.stream === 'stdout') context.out(line.text);
     else context.err(line.text, line.unterminated ? '' : '\n');

@@ -1,11 +1,11 @@
 import { concatBytes } from '../../base/bytes';
 import { IOException } from '../../base/jvm/ioException';
 import { Thrown } from './thrown';
-import type { ToolContext } from './tool';
+import type { ToolInput } from './tool';
 
 /** Reads standard input. If reading fails, returns the exception and the complete lines before it. */
 export async function readInput(
-  context: ToolContext,
+  context: ToolInput,
 ): Promise<{ readonly bytes: Uint8Array; readonly readError?: IOException }> {
   try {
     return { bytes: await context.readInput() };
@@ -17,23 +17,23 @@ export async function readInput(
 
 /** Standard input, read in chunks without waiting. A chunk is bytes, 'nothing' (no new bytes yet) or 'end'. */
 export class InputChunks {
-  private peeked: ReturnType<ToolContext['pollInput']> = 'nothing';
+  private peeked: ReturnType<ToolInput['pollInput']> = 'nothing';
   readError: IOException | undefined;
 
-  constructor(private readonly context: ToolContext) {}
+  constructor(private readonly context: ToolInput) {}
 
-  peek(): ReturnType<ToolContext['pollInput']> {
+  peek(): ReturnType<ToolInput['pollInput']> {
     if (this.peeked === 'nothing') this.peeked = this.readError ? 'end' : this.read();
     return this.peeked;
   }
 
-  nextChunk(): ReturnType<ToolContext['pollInput']> {
+  nextChunk(): ReturnType<ToolInput['pollInput']> {
     const chunk = this.peek();
     if (chunk !== 'end') this.peeked = 'nothing';
     return chunk;
   }
 
-  private read(): ReturnType<ToolContext['pollInput']> {
+  private read(): ReturnType<ToolInput['pollInput']> {
     try {
       return this.context.pollInput();
     } catch (error) {

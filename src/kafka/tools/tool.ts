@@ -9,29 +9,18 @@ import type { ClientEnvironment } from '../clients/environment';
 import type { ParseOutcome } from '../parsing/parseOutcome';
 import type { Servers } from './servers/servers';
 
-/**
- * The environment of a Kafka tool. A tool has no access to Node's `process`. It reads and changes the cluster's state
- * only through its clients, `disks`, `zooKeeper`, `openJmx` and `openServers`.
- */
-export interface ToolContext {
+// A tool has no access to Node's `process`. It gets all that it needs in a context, which has one part for each job.
+
+/** How a tool was called, and the files that its arguments name. */
+export interface ToolCall {
   readonly argv: readonly string[];
   readonly profile: Profile;
-  /** The network, the clock and the random generator for the tool's clients. */
-  readonly environment: ClientEnvironment;
-  /** The nodes' disks, for tools that run on a broker's machine. */
-  readonly disks: Disks;
-  /** The cluster's ZooKeeper. In KRaft mode the object exists too, but it answers at no port. */
-  readonly zooKeeper: ZooKeeper;
-  /** Opens the JMX agents of the nodes. Only kafka-jmx needs them, so their code is loaded on the first call. */
-  readonly openJmx: () => Promise<JmxServers>;
-  /** Opens the processes of the simulated computer. Only the start and stop scripts need them. */
-  readonly openServers: () => Promise<Servers>;
-  /** Gets the exception that ends the tool's command. */
-  readonly noteFailure?: (thrown: JavaException) => void;
-  /** Gets the result of the tool's parser, before the command runs. */
-  readonly noteParsed?: ((parsed: ParseOutcome<unknown>) => void) | undefined;
-  /** Gets an error that the tool prints without an exception and without its logger. */
-  readonly noteErrorMessage?: ((message: string) => void) | undefined;
+  /** The text of a file, or undefined if it cannot be read. Java reads properties as ISO-8859-1 (`latin1`). */
+  readFile(path: string, encoding?: 'utf8' | 'latin1'): string | undefined;
+}
+
+/** A tool's standard output and standard error. Hints and labs also learn here how the tool has failed. */
+export interface ToolOutput {
   /** Prints a line to standard output. The order between standard output and standard error is kept. */
   out(line: string): void;
   /**
@@ -45,6 +34,54 @@ export interface ToolContext {
   writeBytes(bytes: Uint8Array): void;
   /** Whether writing to standard output has failed (PrintStream.checkError). The tool has to report it itself. */
   checkError(): boolean;
+  /** The width of the terminal at standard output, or undefined without one. */
+  readonly columns: number | undefined;
+  /** Gets the exception that ends the tool's command. */
+  readonly noteFailure?: (thrown: JavaException) => void;
+  /** Gets the result of the tool's parser, before the command runs. */
+  readonly noteParsed?: ((parsed: ParseOutcome<unknown>) => void) | undefined;
+  /** Gets an error that the tool prints without an exception and without its logger. */
+  readonly noteErrorMessage?: ((message: string) => void) | undefined;
+}
+
+/** The only ways in which a tool reads and changes the cluster's state. */
+export interface ToolCluster {
+  /** The network, the clock and the random generator for the tool's clients. */
+  readonly environment: ClientEnvironment;
+  /** The nodes' disks, for tools that run on a broker's machine. */
+  readonly disks: Disks;
+  /** The cluster's ZooKeeper. In KRaft mode the object exists too, but it answers at no port. */
+  readonly zooKeeper: ZooKeeper;
+  /** Opens the JMX agents of the nodes. Only kafka-jmx needs them, so their code is loaded on the first call. */
+  readonly openJmx: () => Promise<JmxServers>;
+  /** Opens the processes of the simulated computer. Only the start and stop scripts need them. */
+  readonly openServers: () => Promise<Servers>;
+  /** The size of the cluster's file. The page lacks it, because its files are in memory. */
+  readonly bytesOnDisk?: (() => number) | undefined;
+}
+
+/** A tool's standard input. */
+export interface ToolInput {
+  /** Reads the whole standard input. @throws IOException if that fails */
+  readInput(): Promise<Uint8Array>;
+  /** A tool awaits this before its first `pollInput`. */
+  prepareToPoll(): Promise<void>;
+  /** Reads standard input without waiting. 'nothing' means no bytes yet, 'end' no more bytes. @throws IOException */
+  pollInput(): Uint8Array | 'nothing' | 'end';
+  /** Whether standard input is a terminal, so that the user types lines. */
+  readonly isTerminal: boolean;
+  /**
+   * Shows a prompt and reads a line; undefined at the end of the input. The up arrow shows earlier lines.
+   * @param meanwhile work that is repeated during the wait
+   */
+  readLine(
+    prompt: string,
+    meanwhile?: { readonly intervalMs: number; readonly run: () => void },
+  ): Promise<string | undefined>;
+}
+
+/** How a tool that keeps running spends its time. Its clients wait through `environment.clock`. */
+export interface ToolPace {
   /**
    * Flushes the output and sleeps for `ms` of real time, or until `isWoken` returns true. Returns an exit code if the
    * user has pressed Ctrl-C. The tool must then end.
@@ -88,33 +125,17 @@ export interface ToolContext {
   beginPacing(needsEvenRate: boolean): Pacing;
   /** While it is on, many writes are faster, but the tool must await nothing. */
   groupWrites?(isOn: boolean): void;
-  /** The size of the cluster's file. The page lacks it, because its files are in memory. */
-  readonly bytesOnDisk?: (() => number) | undefined;
   /** Shows on a terminal how many records a load has sent, and how long the others take. */
   reportProgress?(done: number, total: number): void;
   /** Tells `kafka-lab clock advance` whether the tool has unfinished records after its work at the present time. */
   noteWaitingRecords?(areWaiting: boolean): void;
-  /** The text of a file, or undefined if it cannot be read. Java reads properties as ISO-8859-1 (`latin1`). */
-  readFile(path: string, encoding?: 'utf8' | 'latin1'): string | undefined;
-  /** Reads the whole standard input. @throws IOException if that fails */
-  readInput(): Promise<Uint8Array>;
-  /** A tool awaits this before its first `pollInput`. */
-  prepareToPoll(): Promise<void>;
-  /** Reads standard input without waiting. 'nothing' means no bytes yet, 'end' no more bytes. @throws IOException */
-  pollInput(): Uint8Array | 'nothing' | 'end';
-  /** Whether standard input is a terminal, so that the user types lines. */
-  readonly isTerminal: boolean;
-  /** The width of the terminal at standard output, or undefined without one. */
-  readonly columns: number | undefined;
-  /**
-   * Shows a prompt and reads a line; undefined at the end of the input. The up arrow shows earlier lines.
-   * @param meanwhile work that is repeated during the wait
-   */
-  readLine(
-    prompt: string,
-    meanwhile?: { readonly intervalMs: number; readonly run: () => void },
-  ): Promise<string | undefined>;
 }
+
+/** Enough for a tool that sends its requests, prints the answers and ends. */
+export type BasicContext = ToolCall & ToolOutput & ToolCluster;
+
+/** All that a tool can get. */
+export type ToolContext = BasicContext & ToolInput & ToolPace;
 
 /** The waits for a pipe under a simulated clock. Each ends at new input, and returns the exit code after a signal. */
 export interface ScriptInput {
@@ -125,8 +146,8 @@ export interface ScriptInput {
 }
 
 /** Runs a tool and returns its exit code. */
-export interface Tool {
-  (context: ToolContext): number | Promise<number>;
+export interface Tool<Context = ToolContext> {
+  (context: Context): number | Promise<number>;
   /** Whether this call also runs if no cluster exists. It then gets only a `BareContext`. */
   runsWithoutCluster?: (argv: readonly string[]) => boolean;
 }

@@ -1,10 +1,10 @@
 import type { ParseOutcome } from '../parsing/parseOutcome';
-import type { Tool, ToolContext } from './tool';
+import type { Tool, ToolCall, ToolCluster, ToolContext } from './tool';
 
 /** All that a tool needs to print its help or a random id. */
 export interface BareContext extends Pick<ToolContext, 'argv' | 'profile' | 'out' | 'err' | 'write' | 'noteParsed'> {
   readonly environment?: {
-    readonly random: Partial<ToolContext['environment']['random']>;
+    readonly random: Partial<ToolCluster['environment']['random']>;
     readonly clock?: { readonly nowMs: number };
   };
 }
@@ -21,10 +21,7 @@ class ParsingEnded extends Error {
 }
 
 /** What a tool's parser makes of these arguments. The command does not run. Undefined for a tool without a parser. */
-export async function parseOnly(
-  tool: Tool,
-  call: Pick<ToolContext, 'argv' | 'profile' | 'readFile'>,
-): Promise<ParseOutcome<unknown> | undefined> {
+export async function parseOnly(tool: Tool, call: ToolCall): Promise<ParseOutcome<unknown> | undefined> {
   const ignore = () => undefined;
   // A default value can be random, and a tool can log before it parses.
   const environment = { random: { nextInt: () => 0 }, clock: { nowMs: 0 } };

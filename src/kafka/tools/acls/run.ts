@@ -8,17 +8,17 @@ import { nullPointerException } from '../javaExceptions';
 import { runCommand } from '../runCommand';
 import { readInput } from '../standardInput';
 import { Thrown, type ThrownIn } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool, ToolCall, ToolInput, ToolOutput } from '../tool';
 import { type AclsOptions, parseAclsOptions, type ResourceAcls } from './options';
 import { type AclOrders, aclOrders } from './orders';
 import { type AclService, openService } from './service';
 import { type AclsVersion, versions } from './versions';
 
 /** kafka-acls (kafka.admin.AclCommand, org.apache.kafka.tools.AclCommand since 4.0). */
-export const acls: Tool = (context) =>
+export const acls: Tool<BasicContext & ToolInput> = (context) =>
   runCommand(context, parseAclsOptions(context.argv, context.profile), (options) => run(context, options), fail);
 
-function fail(context: ToolContext, thrown: JavaException, thrownIn: ThrownIn): number {
+function fail(context: ToolCall & ToolOutput, thrown: JavaException, thrownIn: ThrownIn): number {
   // Only the old Scala tool has a local authorizer. It does not catch exceptions before the command starts, so the JVM
   // prints them (`failAsJvmDoes`). The Java tool prints them in its main method (`failUncaught`).
   const { hasLocalAuthorizer: isScala } = versions[context.profile.toolVersion];
@@ -27,7 +27,7 @@ function fail(context: ToolContext, thrown: JavaException, thrownIn: ThrownIn): 
 }
 
 interface Session {
-  readonly context: ToolContext;
+  readonly context: BasicContext & ToolInput;
   readonly options: AclsOptions;
   readonly service: AclService;
   /** Sorts resources and entries in the order of the real tool's hash sets and maps. */
@@ -37,7 +37,7 @@ interface Session {
   answers?: string[];
 }
 
-function* run(context: ToolContext, options: AclsOptions): Waiting<number> {
+function* run(context: BasicContext & ToolInput, options: AclsOptions): Waiting<number> {
   const version = versions[context.profile.toolVersion];
   const orders = aclOrders(version, options);
   const session: Session = { context, options, service: yield* openService(context, options), orders, version };

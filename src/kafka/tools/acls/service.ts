@@ -10,7 +10,7 @@ import { openAdminFor } from '../adminSession';
 import { getOrExecutionException } from '../futureCalls';
 import { classNotFound } from '../javaExceptions';
 import { orThrow, Thrown } from '../thrown';
-import type { ToolContext } from '../tool';
+import type { ToolCall, ToolCluster } from '../tool';
 import type { AclsOptions } from './options';
 
 /**
@@ -24,13 +24,13 @@ export interface AclService {
 }
 
 /** Opens the service that the options select. @throws Thrown if the service cannot be reached */
-export function* openService(context: ToolContext, options: AclsOptions): Waiting<AclService> {
+export function* openService(context: ToolCall & ToolCluster, options: AclsOptions): Waiting<AclService> {
   return options.authorizer === undefined
     ? adminService(context, options)
     : yield* authorizerService(context, options.authorizer);
 }
 
-function adminService(context: ToolContext, options: AclsOptions): AclService {
+function adminService(context: ToolCall & ToolCluster, options: AclsOptions): AclService {
   const admin = openAdminFor(context, options);
   return {
     describe: (filter) => getOrExecutionException(() => describeAcls(admin, filter)),
@@ -49,7 +49,7 @@ const invalidPath = illegalArgument('Path must not end with / character');
 
 /** AclCommand.AuthorizerService: runs an AclAuthorizer within the tool. */
 function* authorizerService(
-  context: ToolContext,
+  context: ToolCluster,
   { className, properties }: NonNullable<AclsOptions['authorizer']>,
 ): Waiting<AclService> {
   if (!authorizerClasses.has(className)) throw new Thrown(classNotFound(className));

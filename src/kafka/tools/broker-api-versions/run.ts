@@ -12,12 +12,12 @@ import { failAsJvmDoes, failUncaught } from '../failures';
 import { runtimeException } from '../javaExceptions';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool } from '../tool';
 import { type BrokerApiVersionsOptions, parseBrokerApiVersionsOptions } from './options';
 import { versions } from './versions';
 
 /** kafka-broker-api-versions (BrokerApiVersionsCommand). */
-export const brokerApiVersions: Tool = (context) =>
+export const brokerApiVersions: Tool<BasicContext> = (context) =>
   runCommand(
     context,
     parseBrokerApiVersionsOptions(context.argv, context.profile),
@@ -26,7 +26,7 @@ export const brokerApiVersions: Tool = (context) =>
     versions[context.profile.toolVersion].isScala ? failAsJvmDoes : failUncaught,
   );
 
-function* run(context: ToolContext, { bootstrapServer, commandConfig }: BrokerApiVersionsOptions): Waiting<void> {
+function* run(context: BasicContext, { bootstrapServer, commandConfig }: BrokerApiVersionsOptions): Waiting<void> {
   const settings = clientSettings(context, bootstrapServer, commandConfig);
   const client = orThrow(LegacyAdminClient.create(context.environment, settings));
   const brokers = yield* client.findAllBrokers();

@@ -13,16 +13,16 @@ import { apiVersionsText } from '../apiVersionsText';
 import { getOrExecutionException } from '../futureCalls';
 import { columnWidth, formatRow, printLines } from '../output';
 import { runCommand } from '../runCommand';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool, ToolCall, ToolOutput } from '../tool';
 import { type ClusterOptions, parseClusterOptions } from './options';
 
 /** kafka-cluster (kafka.tools.ClusterTool in 2.8, later org.apache.kafka.tools.ClusterTool). */
-export const cluster: Tool = (context) => {
+export const cluster: Tool<BasicContext> = (context) => {
   const parsed = parseClusterOptions(context.argv, context.profile, context.readFile);
   return runCommand(context, parsed, (options) => run(context, options));
 };
 
-function* run(context: ToolContext, options: ClusterOptions): Waiting<void> {
+function* run(context: BasicContext, options: ClusterOptions): Waiting<void> {
   const admin = openAdminFor(context, options);
   switch (options.command) {
     case 'cluster-id':
@@ -43,7 +43,7 @@ function* run(context: ToolContext, options: ClusterOptions): Waiting<void> {
   }
 }
 
-function* printApiVersions(context: ToolContext, admin: AdminClient): Waiting<void> {
+function* printApiVersions(context: ToolCall & ToolOutput, admin: AdminClient): Waiting<void> {
   const { id, toolVersion } = context.profile;
   const { brokers } = yield* getOrExecutionException(() => describeCluster(admin));
   const answerOf = function* (nodeId: number): Waiting<string> {
@@ -60,7 +60,7 @@ function* printApiVersions(context: ToolContext, admin: AdminClient): Waiting<vo
   }
 }
 
-function* unregister(context: ToolContext, admin: AdminClient, brokerId: number): Waiting<void> {
+function* unregister(context: BasicContext, admin: AdminClient, brokerId: number): Waiting<void> {
   try {
     yield* unregisterBroker(admin, brokerId);
     context.out(`Broker ${brokerId} is no longer registered.`);

@@ -8,7 +8,7 @@ import type { AdminClient } from '../../clients/adminClient';
 import { getOrExecutionException } from '../futureCalls';
 import { loadProperties } from '../inputFiles';
 import { Thrown } from '../thrown';
-import type { ToolContext } from '../tool';
+import type { ToolCall, ToolOutput } from '../tool';
 import { toolsVersions } from '../versions';
 import type { ConfigsOptions } from './options';
 import { quotaTypes } from './quotaNames';
@@ -31,7 +31,7 @@ interface Change {
 }
 
 /** Runs --alter. @throws Thrown */
-export function* alter(context: ToolContext, admin: AdminClient, options: ConfigsOptions): Waiting<void> {
+export function* alter(context: ToolCall & ToolOutput, admin: AdminClient, options: ConfigsOptions): Waiting<void> {
   const added = configsToAdd(context, options);
   const messageFormat = added.get('message.format.version');
   const { messageFormatWarning } = toolsVersions[context.profile.toolVersion];
@@ -49,7 +49,7 @@ export function* alter(context: ToolContext, admin: AdminClient, options: Config
   );
 }
 
-function* alterResource(context: ToolContext, admin: AdminClient, change: Change): Waiting<void> {
+function* alterResource(context: ToolCall, admin: AdminClient, change: Change): Waiting<void> {
   const { type, name, added, deleted } = change;
   const entries = (which: 'all' | 'dynamic') => resourceConfigs(context.profile, admin, type, name, which === 'all');
   if (type === 'broker-loggers') requireKnown([...deleted, ...added.keys()], yield* entries('all'), 'broker logger');
@@ -99,7 +99,7 @@ function* replaceBrokerConfigs(admin: AdminClient, change: Change, old: readonly
 }
 
 /** The configurations from --add-config or --add-config-file. @throws Thrown for an invalid file */
-export function configsToAdd(context: ToolContext, options: ConfigsOptions): ReadonlyMap<string, string> {
+export function configsToAdd(context: ToolCall, options: ConfigsOptions): ReadonlyMap<string, string> {
   const { addConfig, addConfigFile } = options;
   if (addConfigFile === undefined) return new Map(addConfig);
   const configs = loadProperties(context, addConfigFile);

@@ -7,7 +7,7 @@ import { listGroups } from '../../clients/admin/groups';
 import { listTopics } from '../../clients/admin/topics';
 import type { AdminClient } from '../../clients/adminClient';
 import { getOrExecutionException } from '../futureCalls';
-import type { ToolContext } from '../tool';
+import type { ToolCall, ToolOutput } from '../tool';
 import type { ConfigsOptions } from './options';
 import { quotaTypes } from './quotaNames';
 import { configResource, resourceConfigs, validateNameIfTopic } from './resources';
@@ -15,7 +15,7 @@ import { describeQuotasAndPasswords } from './users';
 import { versions } from './versions';
 
 /** Runs --describe. @throws Thrown */
-export function* describe(context: ToolContext, admin: AdminClient, options: ConfigsOptions): Waiting<void> {
+export function* describe(context: ToolCall & ToolOutput, admin: AdminClient, options: ConfigsOptions): Waiting<void> {
   const [type] = options.entityTypes;
   // Entities with quotas are users, clients and IP addresses.
   if (type in quotaTypes) yield* describeQuotasAndPasswords(context, admin, options);
@@ -23,7 +23,7 @@ export function* describe(context: ToolContext, admin: AdminClient, options: Con
 }
 
 function* describeResources(
-  context: ToolContext,
+  context: ToolCall & ToolOutput,
   admin: AdminClient,
   type: string,
   options: ConfigsOptions,

@@ -2,7 +2,7 @@ import { type JavaException, stackTraceText } from '../../../base/jvm/exception'
 import type { Waiting } from '../../../base/waiting';
 import { openAdminFor } from '../adminSession';
 import { runCommand } from '../runCommand';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool, ToolCall, ToolOutput } from '../tool';
 import { alter } from './alter';
 import { describe } from './describe';
 import { type ConfigsOptions, parseConfigsOptions } from './options';
@@ -16,19 +16,19 @@ const inputExceptions = new Set([
 ]);
 
 /** kafka-configs (kafka.admin.ConfigCommand). */
-export const configs: Tool = (context) => {
+export const configs: Tool<BasicContext> = (context) => {
   const parsed = parseConfigsOptions(context.argv, context.profile);
   return runCommand(context, parsed, (options) => run(context, options), fail);
 };
 
-function* run(context: ToolContext, options: ConfigsOptions): Waiting<void> {
+function* run(context: BasicContext, options: ConfigsOptions): Waiting<void> {
   if (options.zookeeper !== undefined) return yield* configsThroughZooKeeper(context, options.zookeeper, options);
   const admin = openAdminFor(context, options);
   if (options.action === 'describe') yield* describe(context, admin, options);
   else yield* alter(context, admin, options);
 }
 
-function fail(context: ToolContext, thrown: JavaException): number {
+function fail(context: ToolCall & ToolOutput, thrown: JavaException): number {
   const isInvalidTopic = thrown.exception === 'org.apache.kafka.common.errors.InvalidTopicException';
   const { printsInvalidTopicInOneLine } = versions[context.profile.toolVersion];
   if (

@@ -14,7 +14,7 @@ import type { NewPassword } from '../../clients/admin/scramCredentials';
 import { configException } from '../../clients/exceptions';
 import { ZooKeeperAdmin } from '../../clients/zooKeeperAdmin';
 import { orThrow, Thrown } from '../thrown';
-import type { ToolContext } from '../tool';
+import type { BasicContext, ToolCall, ToolCluster, ToolOutput } from '../tool';
 import { configsToAdd } from './alter';
 import type { ConfigsOptions } from './options';
 import { parseZooKeeperPasswords } from './passwords';
@@ -37,7 +37,7 @@ type Entity = readonly { readonly type: string; readonly name: string | undefine
 
 /** Executes kafka-configs with --zookeeper (ConfigCommand.processCommandWithZk). @throws Thrown */
 export function* configsThroughZooKeeper(
-  context: ToolContext,
+  context: BasicContext,
   connectString: string,
   options: ConfigsOptions,
 ): Waiting<void> {
@@ -49,7 +49,7 @@ export function* configsThroughZooKeeper(
   else alter(context, admin, entity, options);
 }
 
-function describe(context: ToolContext, admin: ZooKeeperAdmin, entity: Entity): void {
+function describe(context: ToolCall & ToolOutput, admin: ZooKeeperAdmin, entity: Entity): void {
   const [root] = entity;
   if (root?.type === 'brokers')
     requireBrokersStopped(context, admin, root.name ?? '', 'describe brokers', /* changesText */ '');
@@ -65,7 +65,7 @@ function describe(context: ToolContext, admin: ZooKeeperAdmin, entity: Entity): 
   }
 }
 
-function alter(context: ToolContext, admin: ZooKeeperAdmin, entity: Entity, options: ConfigsOptions): void {
+function alter(context: BasicContext, admin: ZooKeeperAdmin, entity: Entity, options: ConfigsOptions): void {
   const given = configsToAdd(context, options);
   const deleted = options.deleteConfig;
   requireAllowedThroughZooKeeper(context, admin, entity, given, deleted);
@@ -86,7 +86,7 @@ function alter(context: ToolContext, admin: ZooKeeperAdmin, entity: Entity, opti
  * @throws Thrown
  */
 function checkedBrokerConfigs(
-  context: ToolContext,
+  context: ToolCall & ToolCluster,
   given: ReadonlyMap<string, string>,
   brokerName: string | undefined,
 ): ReadonlyMap<string, string> {
@@ -109,7 +109,7 @@ function checkedBrokerConfigs(
 
 /** Refuses changes that must go through the brokers. @throws Thrown */
 function requireAllowedThroughZooKeeper(
-  context: ToolContext,
+  context: ToolCall,
   admin: ZooKeeperAdmin,
   entity: Entity,
   added: ReadonlyMap<string, string>,
@@ -151,7 +151,7 @@ function requireAllowedThroughZooKeeper(
  * @param name the broker's id. With '', all brokers must be stopped
  */
 function requireBrokersStopped(
-  context: ToolContext,
+  context: ToolCall,
   admin: ZooKeeperAdmin,
   name: string,
   actionText: string,
@@ -168,7 +168,7 @@ function requireBrokersStopped(
 }
 
 function writeConfigs(
-  context: ToolContext,
+  context: ToolCall,
   admin: ZooKeeperAdmin,
   entity: Entity,
   configs: ReadonlyMap<string, string>,

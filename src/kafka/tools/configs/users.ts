@@ -16,7 +16,7 @@ import type { AdminClient } from '../../clients/adminClient';
 import { exceptionOf } from '../../clients/exceptions';
 import { getOrExecutionException } from '../futureCalls';
 import { orThrow, Thrown } from '../thrown';
-import type { ToolContext } from '../tool';
+import type { ToolOutput } from '../tool';
 import type { ConfigsOptions } from './options';
 import { parsePassword } from './passwords';
 import { isScram, namesInScalaMapOrder, quotaProblem, quotaTypes } from './quotaNames';
@@ -83,7 +83,7 @@ function* alterQuotas(
  * @throws Thrown
  */
 export function* describeQuotasAndPasswords(
-  context: ToolContext,
+  context: ToolOutput,
   admin: AdminClient,
   options: ConfigsOptions,
 ): Waiting<void> {
@@ -103,7 +103,7 @@ export function* describeQuotasAndPasswords(
     yield* describePasswords(context, admin, entityNames);
 }
 
-function* describePasswords(context: ToolContext, admin: AdminClient, names: readonly string[]): Waiting<void> {
+function* describePasswords(context: ToolOutput, admin: AdminClient, names: readonly string[]): Waiting<void> {
   const users = yield* getOrExecutionException(() =>
     describeUserScramCredentials(admin, names, { futureTimeoutMs: describeTimeoutMs }),
   );

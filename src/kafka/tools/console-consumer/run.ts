@@ -14,7 +14,7 @@ import { type PausingWork, runWithPauses } from '../pausingWork';
 import { pollOfOldLink } from '../pollOfOldLink';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool, ToolContext, ToolOutput } from '../tool';
 import { deserializerInterface, UnprintableRecord } from './deserializers';
 import { type Formatter, formatterNamed } from './formatter';
 import { type ConsoleConsumerOptions, parseConsoleConsumerOptions } from './options';
@@ -153,7 +153,7 @@ function* consume(
 }
 
 /** Prints a record. If a field cannot be formatted, prints the part before it and returns the exception. */
-function print(context: ToolContext, record: ConsumedRecord, format: Formatter): JavaException | undefined {
+function print(context: ToolOutput, record: ConsumedRecord, format: Formatter): JavaException | undefined {
   try {
     context.writeBytes(format(record));
     return undefined;
@@ -176,7 +176,7 @@ function subscriptionOf(
 }
 
 function logError(
-  context: ToolContext,
+  context: BasicContext,
   message: string,
   thrown: JavaException,
   logger = versions[context.profile.toolVersion].logger,

@@ -8,7 +8,7 @@ import { printLog } from '../output';
 import { runCommand } from '../runCommand';
 import { InputChunks, LineSplitter } from '../standardInput';
 import { orThrow, Thrown } from '../thrown';
-import type { ScriptInput, Tool, ToolContext } from '../tool';
+import type { ScriptInput, Tool, ToolCall, ToolCluster, ToolContext, ToolInput, ToolOutput, ToolPace } from '../tool';
 import { lineReader, ReaderError } from './lineReader';
 import { type ConsoleProducerOptions, parseConsoleProducerOptions } from './options';
 import { versions } from './versions';
@@ -36,7 +36,7 @@ export const consoleProducer: Tool = (context) =>
  * Prints an exception and returns the exit code. For an exception of joptsimple, it prints only the message. The real
  * tool does not catch a java.lang.Error, so the JVM prints that.
  */
-function fail(context: ToolContext, thrown: JavaException): number {
+function fail(context: ToolOutput, thrown: JavaException): number {
   if (thrown.exception.endsWith('Error')) return failAsJvmDoes(context, thrown);
   context.err(thrown.exception.startsWith('joptsimple.') ? String(thrown.message) : stackTraceText(thrown));
   return 1;
@@ -151,7 +151,7 @@ function* waitInScript(
  * @param onQuiet is called if no input comes in time
  */
 function* waitForInput(
-  context: ToolContext,
+  context: ToolInput & ToolPace,
   producer: ProducerClient,
   input: InputChunks,
   usesLinger: boolean,
@@ -178,7 +178,7 @@ function* waitForInput(
  * retry backoff, because nothing else would move it.
  */
 function* pollOnce(
-  context: ToolContext,
+  context: ToolPace,
   producer: ProducerClient,
   { usesLinger }: { usesLinger: boolean },
 ): Waiting<boolean> {
@@ -190,7 +190,11 @@ function* pollOnce(
 }
 
 /** Sends a record and logs a failure. @throws Thrown if the record cannot be sent at all */
-function* sendAsync(context: ToolContext, producer: ProducerClient, record: ProducerRecord): Waiting<undefined> {
+function* sendAsync(
+  context: ToolOutput & ToolCluster,
+  producer: ProducerClient,
+  record: ProducerRecord,
+): Waiting<undefined> {
   const thrown = yield* producer.send(record, (failed) => failed && logError(context, record, failed));
   if (thrown) throw new Thrown(thrown);
 }
@@ -200,7 +204,7 @@ function* sendAsync(context: ToolContext, producer: ProducerClient, record: Prod
  * @throws Thrown if the write fails
  */
 function* sendAndWait(
-  context: ToolContext,
+  context: ToolInput & ToolPace,
   producer: ProducerClient,
   record: ProducerRecord,
   input: InputChunks,
@@ -220,7 +224,7 @@ function* sendAndWait(
 }
 
 /** The exception for an error while reading standard input. */
-function readerException({ profile }: ToolContext, { message }: IOException): JavaException {
+function readerException({ profile }: ToolCall, { message }: IOException): JavaException {
   const thrown = { exception: 'java.io.IOException', message };
   return versions[profile.toolVersion].wrapsReaderExceptions
     ? wrappedIn('org.apache.kafka.common.KafkaException', thrown)
@@ -228,7 +232,11 @@ function readerException({ profile }: ToolContext, { message }: IOException): Ja
 }
 
 /** Logs a record that could not be sent (ErrorLoggingCallback). */
-function logError(context: ToolContext, { topic, key, value }: ProducerRecord, thrown: JavaException): void {
+function logError(
+  context: ToolOutput & ToolCluster,
+  { topic, key, value }: ProducerRecord,
+  thrown: JavaException,
+): void {
   const size = (bytes: Uint8Array | null) => (bytes === null ? 'null' : `${bytes.length} bytes`);
   const sizes = `key: ${size(key)}, value: ${size(value)}`;
   const message = `Error when sending message to topic ${topic} with ${sizes} with error:`;

@@ -14,7 +14,7 @@ import { runtimeException } from '../javaExceptions';
 import { formatRow } from '../output';
 import { runCommand } from '../runCommand';
 import { outsideTryBlock, Thrown, type ThrownIn } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool, ToolOutput } from '../tool';
 import { describeGroups, requireCoordinator } from './describe';
 import { withWrappedFailures } from './messages';
 import { type ConsumerGroupsOptions, parseConsumerGroupsOptions } from './options';
@@ -26,7 +26,7 @@ import { type OutputRules, outputRules } from './versions';
  * kafka-consumer-groups (kafka.admin.ConsumerGroupCommand in 2.8,
  * org.apache.kafka.tools.consumer.group.ConsumerGroupCommand since).
  */
-export const consumerGroups: Tool = (context) =>
+export const consumerGroups: Tool<BasicContext> = (context) =>
   runCommand(
     context,
     parseConsumerGroupsOptions(context.argv, context.profile),
@@ -60,7 +60,7 @@ function wrapFileErrors<T>(open: () => T): T {
  * Prints an exception and returns the exit code. The JVM prints an exception from the options. If the command itself
  * fails, the exit code is 0, as in the real tool.
  */
-function fail(context: ToolContext, thrown: JavaException, thrownIn: ThrownIn): number {
+function fail(context: ToolOutput, thrown: JavaException, thrownIn: ThrownIn): number {
   if (thrownIn === 'options') return failAsJvmDoes(context, thrown);
   printError(context, `Executing consumer group command failed due to ${thrown.message}`, thrown);
   return 0;
@@ -86,7 +86,7 @@ function* runAction(session: Session, rules: OutputRules, options: ConsumerGroup
   }
 }
 
-function validateRegex(context: ToolContext, regex: string): number {
+function validateRegex(context: ToolOutput, regex: string): number {
   const compiled = compileRe2(regex);
   // The real tool uses RE2/J, which does not limit nested groups. Its stack overflows instead.
   if (!compiled.ok && compiled.error === 'expression nests too deeply') {

@@ -1,5 +1,5 @@
 import { formatRow, type Row } from '../output';
-import type { ToolContext } from '../tool';
+import type { ToolOutput } from '../tool';
 
 /** The text of an empty cell (MISSING_COLUMN_VALUE). */
 export const missingValue = '-';
@@ -13,7 +13,7 @@ export const missingValue = '-';
 export type LineEnds = 'after-each-row' | 'between-rows' | 'none';
 
 export function printTable(
-  context: ToolContext,
+  context: ToolOutput,
   lineEnds: LineEnds,
   widths: readonly number[],
   header: Row,

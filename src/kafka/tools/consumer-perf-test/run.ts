@@ -20,7 +20,7 @@ import { type PausingWork, runWithPauses } from '../pausingWork';
 import { pollOfOldLink } from '../pollOfOldLink';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool, ToolCluster, ToolPace } from '../tool';
 import { type ConsumerPerfTestOptions, parseConsumerPerfTestOptions } from './options';
 import { ConsumerProgress } from './progress';
 import { versions } from './versions';
@@ -35,13 +35,13 @@ const rateColumns =
  * kafka-consumer-perf-test (kafka.tools.ConsumerPerformance in 2.8, org.apache.kafka.tools.ConsumerPerformance later).
  * Reading takes no time here. A wait moves a simulated clock, and takes real time with a live one.
  */
-export const consumerPerfTest: Tool = (context) => {
+export const consumerPerfTest: Tool<BasicContext & ToolPace> = (context) => {
   const randomGroup = `perf-consumer-${context.environment.random.nextInt(100_000)}`;
   const parsed = parseConsumerPerfTestOptions(context.argv, context.profile, context.readFile, randomGroup);
   return runCommand(context, parsed, (options) => runWithPauses(context, runTest(context, options)));
 };
 
-function* runTest(context: ToolContext, options: ConsumerPerfTestOptions): PausingWork<number> {
+function* runTest(context: BasicContext & ToolPace, options: ConsumerPerfTestOptions): PausingWork<number> {
   if (!options.hidesHeader)
     context.out(
       `${options.showsDetailedStats ? 'time, threadId' : 'start.time, end.time'}, data.consumed.in.MB, ${rateColumns}`,
@@ -116,7 +116,7 @@ function consumerMetricGroups(
 
 /** Returns the exit code after a signal. */
 function* readRecords(
-  context: ToolContext,
+  context: BasicContext & ToolPace,
   consumer: ConsumerClient,
   { numRecords, timeoutMs, showsDetailedStats }: ConsumerPerfTestOptions,
   progress: ConsumerProgress,
@@ -150,7 +150,7 @@ function* readRecords(
 
 /** Returns the next record, undefined after the timeout, or the exit code after a signal. */
 function* pollInRealTime(
-  context: ToolContext,
+  context: ToolCluster & ToolPace,
   consumer: ConsumerClient,
   timeoutMs: number,
 ): PausingWork<ConsumedRecord | number | undefined> {

@@ -15,11 +15,11 @@ import { openAdmin } from '../adminSession';
 import { readTextFile, wrapJsonErrors } from '../inputFiles';
 import { runCommand } from '../runCommand';
 import { adminOperationException, commandFailed } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool, ToolCall, ToolOutput } from '../tool';
 import { parseDeleteRecordsOptions } from './options';
 
 /** kafka-delete-records (org.apache.kafka.tools.DeleteRecordsCommand; in 2.8 kafka.admin.DeleteRecordsCommand). */
-export const deleteRecords: Tool = (context) =>
+export const deleteRecords: Tool<BasicContext> = (context) =>
   runCommand(context, parseDeleteRecordsOptions(context.argv, context.profile), function* (options) {
     const admin = openAdmin(context, options.bootstrapServer, options.commandConfig);
     const text = readTextFile(context, options.offsetJsonFile);
@@ -31,7 +31,7 @@ export const deleteRecords: Tool = (context) =>
   });
 
 function* deleteAndPrint(
-  context: ToolContext,
+  context: ToolOutput,
   admin: AdminClient,
   deletions: readonly RecordsToDelete[],
 ): Waiting<void> {
@@ -49,7 +49,7 @@ function* deleteAndPrint(
 /**
  * Reads {"partitions":[{"topic":"t","partition":0,"offset":1}],"version":1} (parseOffsetJsonStringWithoutDedup).
  */
-function readDeletions({ profile }: ToolContext, text: string): readonly RecordsToDelete[] {
+function readDeletions({ profile }: ToolCall, text: string): readonly RecordsToDelete[] {
   const parsed = parseJson(text, jacksonReleases[profile.toolVersion]);
   // 'missing' is Jackson's MissingNode, the result for an empty file.
   if (!parsed.ok || parsed.value.kind === 'missing')

@@ -3,7 +3,7 @@ import { batchSize } from '../../../base/protocol/recordBatch';
 import { asTimestamp, datedMs } from '../../../base/protocol/timestamp';
 import type { FileBatch, FileIndexes } from '../../../sim/broker/disks';
 import { Thrown } from '../thrown';
-import type { ToolContext } from '../tool';
+import type { ToolCluster, ToolOutput } from '../tool';
 import type { Findings } from './findings';
 import type { DumpLogOptions } from './options';
 import type { DumpRules } from './versions';
@@ -19,7 +19,7 @@ interface IndexFile {
  * zeros. If the index is empty, the tool reads the first zeros as an entry.
  */
 export function dumpIndex(
-  context: ToolContext,
+  context: ToolOutput,
   options: DumpLogOptions,
   { file, baseOffset }: IndexFile,
   { offsets, batches, isActive }: FileIndexes,
@@ -42,7 +42,7 @@ export function dumpIndex(
 
 /** Prints a time index, and compares it with the log (DumpLogSegments.dumpTimeIndex). */
 export function dumpTimeIndex(
-  context: ToolContext,
+  context: ToolOutput,
   rules: DumpRules,
   options: DumpLogOptions,
   { file, baseOffset }: IndexFile,
@@ -77,9 +77,9 @@ export function dumpTimeIndex(
 
 /** Prints a producer snapshot (DumpLogSegments.dumpProducerIdSnapshot). */
 export function dumpProducers(
-  context: ToolContext,
+  context: ToolOutput,
   rules: DumpRules,
-  producers: NonNullable<ReturnType<ToolContext['disks']['producerSnapshot']>>,
+  producers: NonNullable<ReturnType<ToolCluster['disks']['producerSnapshot']>>,
 ): void {
   for (const { producerId, producerEpoch, coordinatorEpoch, transactionStartOffset, ...producer } of producers) {
     const { lastBatch: last, lastTimestampMs } = producer;
@@ -98,7 +98,7 @@ export function dumpProducers(
 }
 
 /** Prints the index of aborted transactions (DumpLogSegments.dumpTxnIndex). */
-export function dumpTransactions(context: ToolContext, file: string): void {
+export function dumpTransactions(context: ToolOutput & ToolCluster, file: string): void {
   for (const { producerId, firstOffset, lastOffset, lastStableOffset } of context.disks.abortedTransactions(file))
     context.out(
       `version: 0 producerId: ${producerId} firstOffset: ${firstOffset} lastOffset: ${lastOffset} lastStableOffset: ` +

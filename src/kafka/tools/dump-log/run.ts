@@ -6,7 +6,7 @@ import { decodeGroupRecord } from '../../../sim/coordinators/groupRecords';
 import { failAsJvmDoes } from '../failures';
 import { runCommand } from '../runCommand';
 import { Thrown } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool, ToolCall, ToolOutput } from '../tool';
 import { type Decoder, decoderNamed } from './decoders';
 import { Findings } from './findings';
 import { dumpIndex, dumpProducers, dumpTimeIndex, dumpTransactions } from './indexes';
@@ -17,7 +17,7 @@ import { scalaTransactionContent, transactionType } from './transactionTexts';
 import { type DumpRules, dumpRules } from './versions';
 
 /** kafka-dump-log (kafka.tools.DumpLogSegments, org.apache.kafka.tools.DumpLogSegments in 4.3). */
-export const dumpLog: Tool = (context) => {
+export const dumpLog: Tool<BasicContext> = (context) => {
   const parsed = parseDumpLogOptions(context.argv, context.profile);
   const dumpAll = (options: DumpLogOptions): undefined => {
     // Collects inconsistencies, such as gaps between offsets. They are printed after all files.
@@ -29,7 +29,7 @@ export const dumpLog: Tool = (context) => {
   return runCommand(context, parsed, dumpAll, failAsJvmDoes);
 };
 
-function dumpFile(context: ToolContext, options: DumpLogOptions, file: string, findings: Findings): void {
+function dumpFile(context: BasicContext, options: DumpLogOptions, file: string, findings: Findings): void {
   const rules = dumpRules[context.profile.toolVersion];
   context.out(`Dumping ${file}`);
   const name = file.slice(file.lastIndexOf('/') + 1);
@@ -89,7 +89,7 @@ function javaError(exception: string, message: string): Thrown {
 }
 
 function printBatches(
-  context: ToolContext,
+  context: ToolOutput,
   rules: DumpRules,
   options: DumpLogOptions & { readonly decode: Decode },
   file: string,
@@ -183,7 +183,7 @@ function contentText({ key, payload }: Content, startsLine: boolean, rules: Dump
 }
 
 /** The function that formats the key and the value of a record (DumpLogSegmentsOptions.messageParser). */
-function messageParser(context: ToolContext, options: DumpLogOptions, rules: DumpRules): Decode {
+function messageParser(context: ToolCall & ToolOutput, options: DumpLogOptions, rules: DumpRules): Decode {
   if (options.decoder === 'offsets')
     return ({ offset, key, value }) => {
       if (!key) throw new Thrown(rules.missingKey(offset));

@@ -19,19 +19,19 @@ import { getOrExecutionException } from '../futureCalls';
 import { printLines } from '../output';
 import { runCommand } from '../runCommand';
 import { exitError } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool, ToolCall, ToolOutput } from '../tool';
 import { toolsVersions } from '../versions';
 import { type FeaturesOptions, parseFeaturesOptions } from './options';
 import { requestedUpdates, type UpdateOptions } from './updates';
 import { versions } from './versions';
 
 /** kafka-features (kafka.admin.FeatureCommand in 2.8, org.apache.kafka.tools.FeatureCommand since). */
-export const features: Tool = (context) => {
+export const features: Tool<BasicContext> = (context) => {
   const parsed = parseFeaturesOptions(context.argv, context.profile);
   return runCommand(context, parsed, (options) => run(context, options), fail);
 };
 
-function* run(context: ToolContext, options: FeaturesOptions): Waiting<void> {
+function* run(context: BasicContext, options: FeaturesOptions): Waiting<void> {
   const { profile } = context;
   if (options.command === 'version-mapping')
     return printLines(context, versionMapping(profile, options.releaseVersion));
@@ -55,7 +55,7 @@ function* run(context: ToolContext, options: FeaturesOptions): Waiting<void> {
   }
 }
 
-function* update(context: ToolContext, admin: AdminClient, options: UpdateOptions): Waiting<void> {
+function* update(context: ToolCall & ToolOutput, admin: AdminClient, options: UpdateOptions): Waiting<void> {
   const { command, dryRun } = options;
   const updates = requestedUpdates(context, options);
   if (updates.length === 0) throw exitError(`You must specify at least one feature to ${command}`);
@@ -94,7 +94,7 @@ function* sendUpdates(
  * Prints the message of an exception in one line. The Scala tool of 2.8 prints the stack trace instead. That tool does
  * not catch exceptions while it reads its options, so the JVM prints those.
  */
-function fail(context: ToolContext, thrown: JavaException, thrownIn: 'options' | 'command'): number {
+function fail(context: ToolCall & ToolOutput, thrown: JavaException, thrownIn: 'options' | 'command'): number {
   const isScala = toolsVersions[context.profile.toolVersion].uncaughtPrintedBy === 'jvm';
   if (isScala && thrownIn === 'options') return failUncaught(context, thrown);
   if (isScala) context.err('');

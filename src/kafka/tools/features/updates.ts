@@ -3,14 +3,14 @@ import type { UpgradeType } from '../../../base/protocol/fields';
 import type { FeatureUpdate } from '../../clients/admin/features';
 import { defaultLevels, parseFeatureLevel, throwUnknownVersion } from '../featureMapping';
 import { exitError } from '../thrown';
-import type { ToolContext } from '../tool';
+import type { ToolCall, ToolOutput } from '../tool';
 import type { FeaturesOptions } from './options';
 import { versions } from './versions';
 
 export type UpdateOptions = FeaturesOptions & { command: 'upgrade' | 'downgrade' | 'disable' };
 
 /** The updates for upgrade, downgrade and disable (FeatureCommand.handleUpgradeOrDowngrade, handleDisable). */
-export function requestedUpdates(context: ToolContext, options: UpdateOptions): readonly FeatureUpdate[] {
+export function requestedUpdates(context: ToolCall & ToolOutput, options: UpdateOptions): readonly FeatureUpdate[] {
   const { profile } = context;
   // --metadata sets only metadata.version. --release-version also sets the other features to that release's defaults.
   const { command, metadata, releaseVersion } = options;

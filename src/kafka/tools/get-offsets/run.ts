@@ -14,7 +14,7 @@ import { failAsJvmDoes as printAsUncaughtInJvm } from '../failures';
 import { getOrExecutionException } from '../futureCalls';
 import { runCommand } from '../runCommand';
 import { Thrown } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool, ToolOutput } from '../tool';
 import { toolsVersions } from '../versions';
 import { type GetOffsetsOptions, type OffsetsRule, parseGetOffsetsOptions, terseException } from './options';
 
@@ -30,7 +30,7 @@ interface PartitionInfo extends TopicPartition {
 }
 
 /** kafka-get-offsets (kafka.tools.GetOffsetShell in 2.8, org.apache.kafka.tools.GetOffsetShell since). */
-export const getOffsets: Tool = (context) =>
+export const getOffsets: Tool<BasicContext> = (context) =>
   runCommand(
     context,
     parseGetOffsetsOptions(context.argv, context.profile),
@@ -45,7 +45,7 @@ export const getOffsets: Tool = (context) =>
   );
 
 /** Prints an exception as the tool's own main method does since 3.x. Returns the exit code. */
-function printAsCaughtInMain(context: ToolContext, thrown: JavaException): number {
+function printAsCaughtInMain(context: ToolOutput, thrown: JavaException): number {
   context.err(`Error occurred: ${thrown.message}`);
   // For Kafka's TerseException, the tool prints only the message.
   if (thrown.exception === terseException) return 1;

@@ -5,11 +5,11 @@ import { failUncaught, logStackTrace } from '../failures';
 import { inHashMapOrder } from '../hashMapOrder';
 import { columnWidth } from '../output';
 import { runCommand } from '../runCommand';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool } from '../tool';
 import { type GroupsOptions, parseGroupsOptions } from './options';
 
 /** kafka-groups (org.apache.kafka.tools.GroupsCommand, since 4.0). */
-export const groups: Tool = (context) =>
+export const groups: Tool<BasicContext> = (context) =>
   runCommand(
     context,
     parseGroupsOptions(context.argv, context.profile),
@@ -22,7 +22,7 @@ export const groups: Tool = (context) =>
     },
   );
 
-function* list(context: ToolContext, options: GroupsOptions): Waiting<number> {
+function* list(context: BasicContext, options: GroupsOptions): Waiting<number> {
   const admin = openAdmin(context, options.bootstrapServer, options.commandConfig);
   const listed = (yield* listGroups(admin)).filter((group) => matchesFilter(group, options));
   const ordered = inHashMapOrder(listed, ({ group }) => group);

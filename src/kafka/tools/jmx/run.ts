@@ -7,7 +7,7 @@ import { printLines } from '../output';
 import { pauseForInterval } from '../pausingWork';
 import { runCommand } from '../runCommand';
 import { exitError, Thrown, ToolExit } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool, ToolCall, ToolPace } from '../tool';
 import { type ObjectQuery, parseObjectName } from './objectName';
 import { type JmxOptions, parseJmxOptions } from './options';
 import { type QueryResult, readObjects, reportLines } from './report';
@@ -20,10 +20,10 @@ const pauseMs = 100;
 const defaultRmiPort = '1099';
 
 /** kafka-jmx (org.apache.kafka.tools.JmxTool; in 2.8 kafka.tools.JmxTool): prints the JMX metrics of a node. */
-export const jmx: Tool = (context) =>
+export const jmx: Tool<BasicContext & ToolPace> = (context) =>
   runCommand(context, parseJmxOptions(context.argv, context.profile), (options) => report(context, options));
 
-function* report(context: ToolContext, options: JmxOptions): Waiting<number> {
+function* report(context: BasicContext & ToolPace, options: JmxOptions): Waiting<number> {
   const { format, intervalMs, timeText } = options;
   const servers = yield* awaited(context.openJmx());
   const [host, port] = yield* connect(context, options.url, servers);
@@ -48,7 +48,7 @@ function* report(context: ToolContext, options: JmxOptions): Waiting<number> {
 
 /** Returns the host and port of a node that answers. @throws ToolExit if no node answers in time */
 function* connect(
-  context: ToolContext,
+  context: BasicContext,
   url: string,
   servers: JmxServers,
 ): Waiting<readonly [host: string, port: number]> {
@@ -87,7 +87,7 @@ function timeoutError(message: string, exitMessage: string | undefined): ToolExi
   return exitError(exitMessage === undefined ? message : `${message}\n${exitMessage}`);
 }
 
-function queryOf({ profile }: ToolContext, text: string): ObjectQuery {
+function queryOf({ profile }: ToolCall, text: string): ObjectQuery {
   const query = parseObjectName(text);
   if (!query.ok) throw new Thrown(jmxRules[profile.toolVersion].malformedNameException(query.error));
   return query.value;
@@ -98,7 +98,7 @@ function queryOf({ profile }: ToolContext, text: string): ObjectQuery {
  * @throws ToolExit if the wait times out. In 2.8, a name with a wildcard always fails: with ToolExit or Thrown
  */
 function* findObjects(
-  context: ToolContext,
+  context: BasicContext,
   { attributes, waits }: JmxOptions,
   queries: readonly ObjectQuery[] | undefined,
   read: () => QueryResult,
@@ -129,7 +129,7 @@ function* findObjects(
 
 /** How many values each report should have. @throws ToolExit if nothing was found */
 function expectedValueCount(
-  { profile }: ToolContext,
+  { profile }: ToolCall,
   { attributes, objectNames = [] }: JmxOptions,
   queries: readonly ObjectQuery[] | undefined,
   { names, values }: QueryResult,

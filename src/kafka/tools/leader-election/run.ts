@@ -6,7 +6,7 @@ import { type ElectionTexts, electLeaders } from '../elections';
 import { warnOfRenamedOption } from '../optionChecks';
 import { runCommand } from '../runCommand';
 import { orThrow } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool, ToolCall } from '../tool';
 import { type LeaderElectionOptions, parseLeaderElectionOptions } from './options';
 import { versions } from './versions';
 
@@ -17,10 +17,10 @@ const ownTimeouts = [
 ] as const;
 
 /** kafka-leader-election (org.apache.kafka.tools.LeaderElectionCommand; in 2.8 a Scala class in kafka.admin). */
-export const leaderElection: Tool = (context) =>
+export const leaderElection: Tool<BasicContext> = (context) =>
   runCommand(context, parseLeaderElectionOptions(context.argv, context.profile), (options) => elect(context, options));
 
-function* elect(context: ToolContext, options: LeaderElectionOptions) {
+function* elect(context: BasicContext, options: LeaderElectionOptions) {
   const { target, electionType, bootstrapServer, commandConfig } = options;
   const { isScala, usesConfiguredTimeout } = versions[context.profile.toolVersion];
   const partitions = partitionsToElect(context, target);
@@ -48,7 +48,7 @@ function electionTexts(type: LeaderElectionOptions['electionType'], isScala: boo
 
 /** Null means all partitions. */
 function partitionsToElect(
-  context: ToolContext,
+  context: ToolCall,
   target: LeaderElectionOptions['target'],
 ): readonly TopicPartition[] | null {
   if (target.kind === 'all') return null;

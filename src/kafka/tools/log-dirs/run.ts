@@ -6,15 +6,15 @@ import { openAdmin } from '../adminSession';
 import { getOrExecutionException } from '../futureCalls';
 import { inHashMapOrder } from '../hashMapOrder';
 import { runCommand } from '../runCommand';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool } from '../tool';
 import { type LogDirsOptions, parseLogDirsOptions } from './options';
 import { versions } from './versions';
 
 /** kafka-log-dirs (kafka.admin.LogDirsCommand in 2.8, org.apache.kafka.tools.LogDirsCommand since). */
-export const logDirs: Tool = (context) =>
+export const logDirs: Tool<BasicContext> = (context) =>
   runCommand(context, parseLogDirsOptions(context.argv, context.profile), (options) => describe(context, options));
 
-function* describe(context: ToolContext, options: LogDirsOptions): Waiting<number> {
+function* describe(context: BasicContext, options: LogDirsOptions): Waiting<number> {
   const { topics, brokers, bootstrapServer, commandConfig } = options;
   const clientId = 'log-dirs-tool';
   const admin = openAdmin(context, bootstrapServer, commandConfig, clientId);

@@ -10,19 +10,19 @@ import { loadProperties } from '../inputFiles';
 import { printLines } from '../output';
 import { runCommand } from '../runCommand';
 import { exitError } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool, ToolCall, ToolCluster } from '../tool';
 import { readNewController } from './newController';
 import { type MetadataQuorumOptions, parseMetadataQuorumOptions } from './options';
 import { listenerText, replicationTable, statusLines } from './render';
 import { versions } from './versions';
 
 /** kafka-metadata-quorum (org.apache.kafka.tools.MetadataQuorumCommand). */
-export const metadataQuorum: Tool = (context) => {
+export const metadataQuorum: Tool<BasicContext> = (context) => {
   const parsed = parseMetadataQuorumOptions(context.argv, context.profile);
   return runCommand(context, parsed, (options) => run(context, options));
 };
 
-function* run(context: ToolContext, options: MetadataQuorumOptions): Waiting<void> {
+function* run(context: BasicContext, options: MetadataQuorumOptions): Waiting<void> {
   const { commandConfig } = options;
   const { missingFileText, gapAfterVerb } = versions[context.profile.toolVersion];
   if (commandConfig !== undefined && context.readFile(commandConfig) === undefined)
@@ -60,7 +60,7 @@ function* run(context: ToolContext, options: MetadataQuorumOptions): Waiting<voi
 }
 
 function* describeLines(
-  { profile, environment }: ToolContext,
+  { profile, environment }: ToolCall & ToolCluster,
   admin: AdminClient,
   { status: showsStatus, humanReadable }: MetadataQuorumOptions & { command: 'describe' },
 ): Waiting<readonly string[]> {

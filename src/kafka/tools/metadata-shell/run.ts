@@ -12,7 +12,7 @@ import { printLog } from '../output';
 import { runCommand } from '../runCommand';
 import { readInput } from '../standardInput';
 import { orThrow, Thrown } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool, ToolCluster, ToolInput, ToolOutput } from '../tool';
 import { rootOf } from './nodes';
 import { MetadataShell } from './shell';
 import { commands, nonInteractiveCommands, versions } from './versions';
@@ -24,7 +24,7 @@ interface MetadataShellOptions {
 }
 
 /** kafka-metadata-shell (org.apache.kafka.shell.MetadataShell): shows the content of a metadata log file. */
-export const metadataShell: Tool = (context) => {
+export const metadataShell: Tool<BasicContext & ToolInput> = (context) => {
   const tool: ArgparseTool<MetadataShellOptions> = {
     prog: 'kafka-metadata-shell',
     parser: versions[context.profile.toolVersion].parser,
@@ -34,7 +34,7 @@ export const metadataShell: Tool = (context) => {
   return runCommand(context, parseArgparseTool(context.argv, tool), (options) => run(context, options), fail);
 };
 
-async function run(context: ToolContext, { snapshot, command }: MetadataShellOptions): Promise<number> {
+async function run(context: BasicContext & ToolInput, { snapshot, command }: MetadataShellOptions): Promise<number> {
   const root = rootOf(new MetadataImage(readBatches(context, snapshot)), context.profile);
   if (command.length > 0) {
     const noTerminalWidth = undefined;
@@ -56,7 +56,7 @@ async function run(context: ToolContext, { snapshot, command }: MetadataShellOpt
 }
 
 /** Reads the file's batches. Logs an error for each control record except LEADER_CHANGE (SnapshotFileReader). */
-function readBatches(context: ToolContext, snapshot: string | undefined): readonly FileBatch[] {
+function readBatches(context: ToolOutput & ToolCluster, snapshot: string | undefined): readonly FileBatch[] {
   if (snapshot === undefined)
     throw new Thrown(runtimeException('You must specify either a raft manager or a snapshot file reader.'));
   // The file's path is <log directory>/<partition directory>/<file>. A running node locks the log directory.
@@ -80,14 +80,14 @@ function readBatches(context: ToolContext, snapshot: string | undefined): readon
   return batches;
 }
 
-function fail(context: ToolContext, thrown: JavaException): number {
+function fail(context: ToolOutput, thrown: JavaException): number {
   context.err(`Unexpected error: ${thrown.message}`);
   context.err(stackTraceText(thrown));
   return 1;
 }
 
 /** Prints JLine's warning that there is no terminal, in the format of java.util.logging.SimpleFormatter. */
-function warnOfMissingTerminal(context: ToolContext): void {
+function warnOfMissingTerminal(context: ToolOutput & ToolCluster): void {
   const format = orThrow(simpleDateFormat('MMM dd, yyyy h:mm:ss a'));
   context.err(`${format(context.environment.clock.nowMs)} org.jline.utils.Log logr`);
   context.err(
@@ -96,7 +96,7 @@ function warnOfMissingTerminal(context: ToolContext): void {
 }
 
 /** Reads all lines of standard input. Text after the last line end is ignored. */
-async function readInputLines(context: ToolContext): Promise<string[]> {
+async function readInputLines(context: ToolInput): Promise<string[]> {
   const { bytes, readError } = await readInput(context);
   if (readError)
     throw new Thrown(wrappedIn('java.io.IOError', { exception: 'java.io.IOException', message: readError.message }));

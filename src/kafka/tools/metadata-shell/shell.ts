@@ -5,7 +5,7 @@ import type { ArgparseValue } from '../../parsing/argparseValues';
 import { nullPointerException, runtimeException } from '../javaExceptions';
 import { printLines } from '../output';
 import { Thrown } from '../thrown';
-import type { ToolContext } from '../tool';
+import type { ToolCall, ToolOutput } from '../tool';
 import { childrenOf, findNodes, type ShellNode } from './glob';
 import { type Listing, listingLines } from './listing';
 import { commands, versions } from './versions';
@@ -24,7 +24,7 @@ export class MetadataShell {
   hasExited = false;
 
   constructor(
-    private readonly context: ToolContext,
+    private readonly context: ToolCall & ToolOutput,
     private readonly root: ShellNode,
     private readonly enabledCommands: readonly ArgparseCommand[],
     /** The width in which `ls` arranges its columns. If it is undefined, each name has its own line. */

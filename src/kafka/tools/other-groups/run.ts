@@ -10,17 +10,17 @@ import { openAdmin } from '../adminSession';
 import { failAsJvmDoes, printError } from '../failures';
 import { executionException, getOrRuntimeException } from '../futureCalls';
 import { runCommand } from '../runCommand';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool } from '../tool';
 import { type OtherGroupsOptions, parseOtherGroupsOptions } from './options';
 import { type GroupKind, groupKinds } from './versions';
 
 /** kafka-share-groups (org.apache.kafka.tools.consumer.group.ShareGroupCommand). No share group is simulated. */
-export const shareGroups: Tool = (context) => runForGroupKind(context, 'share');
+export const shareGroups: Tool<BasicContext> = (context) => runForGroupKind(context, 'share');
 
 /** kafka-streams-groups (org.apache.kafka.tools.streams.StreamsGroupCommand). No streams group is simulated. */
-export const streamsGroups: Tool = (context) => runForGroupKind(context, 'streams');
+export const streamsGroups: Tool<BasicContext> = (context) => runForGroupKind(context, 'streams');
 
-function runForGroupKind(context: ToolContext, kind: GroupKind) {
+function runForGroupKind(context: BasicContext, kind: GroupKind) {
   return runCommand(
     context,
     parseOtherGroupsOptions(kind, context.argv, context.profile),
@@ -34,7 +34,7 @@ function runForGroupKind(context: ToolContext, kind: GroupKind) {
 }
 
 /** Prints the output for a cluster without groups of this kind. */
-function* runAction(context: ToolContext, kind: GroupKind, options: OtherGroupsOptions): Waiting<number> {
+function* runAction(context: BasicContext, kind: GroupKind, options: OtherGroupsOptions): Waiting<number> {
   const admin = openAdmin(context, options.bootstrapServer, options.commandConfig);
   admin.timeoutMs = options.timeoutMs;
   const groupIds = (yield* getOrRuntimeException(() => listGroups(admin))).map(({ group }) => group);

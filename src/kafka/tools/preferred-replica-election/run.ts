@@ -2,7 +2,7 @@ import { openAdmin } from '../adminSession';
 import { type ElectionFileTexts, readElectionFile } from '../electionFile';
 import { type ElectionTexts, electLeaders } from '../elections';
 import { runCommand } from '../runCommand';
-import type { Tool } from '../tool';
+import type { BasicContext, Tool } from '../tool';
 import { parsePreferredReplicaElectionOptions } from './options';
 import { electThroughZooKeeper } from './throughZooKeeper';
 
@@ -25,7 +25,7 @@ const texts: ElectionTexts = {
 };
 
 /** kafka-preferred-replica-election, which exists only in 2.8 (kafka.admin.PreferredReplicaLeaderElectionCommand). */
-export const preferredReplicaElection: Tool = (context) =>
+export const preferredReplicaElection: Tool<BasicContext> = (context) =>
   runCommand(context, parsePreferredReplicaElectionOptions(context.argv, context.profile), function* (options) {
     const { jsonFile, zookeeper, bootstrapServer, adminConfig } = options;
     // Null means all partitions.

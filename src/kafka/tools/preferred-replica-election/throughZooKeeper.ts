@@ -6,7 +6,7 @@ import type { Waiting } from '../../../base/waiting';
 import { ZooKeeperAdmin } from '../../clients/zooKeeperAdmin';
 import { warnOfZooKeeperOption } from '../optionChecks';
 import { commandFailed, orThrow } from '../thrown';
-import type { ToolContext } from '../tool';
+import type { BasicContext } from '../tool';
 
 /**
  * Writes the partitions to ZooKeeper, so that the controller elects their leaders
@@ -15,7 +15,7 @@ import type { ToolContext } from '../tool';
  * @throws Thrown if the connection fails, or if an election is already requested
  */
 export function* electThroughZooKeeper(
-  context: ToolContext,
+  context: BasicContext,
   connectString: string,
   requested: readonly TopicPartition[] | null,
 ): Waiting<void> {

@@ -3,7 +3,7 @@ import { TranslatedCommandError } from '../../../base/text/translatedCommandErro
 import { spendWork, workUnitsPer } from '../../../base/workBudget';
 import { readText } from '../../clients/configDef';
 import { type LoadLimits, loadLimits } from '../pacedLoad';
-import type { ToolContext } from '../tool';
+import type { ToolCluster } from '../tool';
 import type { ProducerPerfTestOptions } from './options';
 
 /** The longest run that moves the cluster's clock. */
@@ -12,7 +12,7 @@ const maxSeconds = 10_000;
 /** The cluster's file stores only a recipe for uncompressed random letters. */
 const recipeLimits: LoadLimits = { records: 2e7, bytes: 2e10, recordsText: '20,000,000', bytesText: '20 GB' };
 
-export function limitsOf(context: ToolContext, { payload, producerProperties }: ProducerPerfTestOptions): LoadLimits {
+export function limitsOf(context: ToolCluster, { payload, producerProperties }: ProducerPerfTestOptions): LoadLimits {
   const hasRecipe = payload.kind === 'size' && (readText(producerProperties, 'compression.type') ?? 'none') === 'none';
   const hasRoom = context.bytesOnDisk !== undefined && !context.environment.hasOldEffect?.('allLoadsHaveOneLimit');
   return hasRecipe && hasRoom ? recipeLimits : loadLimits;
@@ -43,7 +43,7 @@ const historyBytes = 1000;
  * A topic may compress or refuse the records, which are then stored in full. So a load beyond `loadLimits` must watch
  * the file. The tool calls the result before each record. It throws LimitReached.
  */
-export function growthCheck({ bytesOnDisk }: Pick<ToolContext, 'bytesOnDisk'>): (index: number, bytes: number) => void {
+export function growthCheck({ bytesOnDisk }: ToolCluster): (index: number, bytes: number) => void {
   let [sentBytes, uncheckedBytes] = [0, 0];
   let firstSize: number | undefined;
   return (index, bytes) => {

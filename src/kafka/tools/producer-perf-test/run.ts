@@ -21,7 +21,7 @@ import {
 } from '../pacedLoad';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool, ToolCall, ToolOutput, ToolPace } from '../tool';
 import { checkLimits, growthCheck, limitsOf } from './limits';
 import { type ProducerPerfTestOptions, parseProducerPerfTestOptions } from './options';
 import { PerfStats } from './stats';
@@ -38,7 +38,7 @@ const maxRequestBytes = 104857600;
  * kafka-producer-perf-test (org.apache.kafka.tools.ProducerPerformance). Sending takes no simulated time, unless a
  * fault delays the network. With --throughput the tool waits in real time, or moves a simulated clock.
  */
-export const producerPerfTest: Tool = (context) =>
+export const producerPerfTest: Tool<BasicContext & ToolPace> = (context) =>
   runCommand(
     context,
     parseProducerPerfTestOptions(context.argv, context.profile, context.readFile),
@@ -46,7 +46,7 @@ export const producerPerfTest: Tool = (context) =>
     failAsJvmDoes,
   );
 
-function* runTest(context: ToolContext, options: ProducerPerfTestOptions): Waiting<number> {
+function* runTest(context: BasicContext & ToolPace, options: ProducerPerfTestOptions): Waiting<number> {
   const plannedMs = (1000 * options.numRecords) / options.throughput;
   const pacing =
     options.throughput > 0 ? yield* choosePacing(context, options.producerProperties, plannedMs) : undefined;
@@ -137,7 +137,7 @@ interface Writer {
  * records are gone.
  */
 function* sendRecords(
-  context: ToolContext,
+  context: BasicContext & ToolPace,
   options: ProducerPerfTestOptions,
   { producer, transactions, load }: Writer,
   payloadOf: (index: number) => Uint8Array,
@@ -218,7 +218,10 @@ interface Payloads {
 }
 
 /** The payloads of the records: random capital letters, parts of a file, or the record's number. */
-function readPayloads(context: ToolContext, { payload, numRecords, randomSeed }: ProducerPerfTestOptions): Payloads {
+function readPayloads(
+  context: ToolCall & ToolOutput,
+  { payload, numRecords, randomSeed }: ProducerPerfTestOptions,
+): Payloads {
   switch (payload.kind) {
     case 'monotonic':
       return { payloadOf: (index) => toBytes(String(index)), meanBytes: String(numRecords).length };

@@ -5,7 +5,7 @@ import { placeStriped } from '../../../sim/cluster/placement/stripedPlacer';
 import { exceptionOf } from '../../clients/exceptions';
 import { readTextFile } from '../inputFiles';
 import { adminOperationException, Thrown } from '../thrown';
-import type { ToolContext } from '../tool';
+import type { ToolCall, ToolCluster } from '../tool';
 import { assignmentJson, currentLogDirs, topicAssignments } from './currentAssignment';
 import type { ReassignPartitionsOptions } from './options';
 import { partitionSetOrder } from './partitions';
@@ -86,7 +86,7 @@ function propose(
  * up to 3.9) or like StripedReplicaPlacer ('striped', since 4.1).
  */
 function proposePlacement(
-  { environment: { random }, profile: { messages } }: ToolContext,
+  { environment: { random }, profile: { messages } }: ToolCall & ToolCluster,
   placement: 'shifted' | 'striped',
   brokers: readonly BrokerWithRack[],
   partitionCount: number,

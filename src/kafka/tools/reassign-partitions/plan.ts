@@ -13,7 +13,7 @@ import { javaSplit } from '../../parsing/javaSplit';
 import { jacksonReleases } from '../../parsing/toolVersion';
 import { requireJsonVersion, wrapJsonErrors } from '../inputFiles';
 import { adminOperationException, commandFailed, Thrown } from '../thrown';
-import type { ToolContext } from '../tool';
+import type { ToolCall } from '../tool';
 import { duplicates, type Replica } from './partitions';
 import { type ReassignVersion, versions } from './versions';
 
@@ -39,7 +39,7 @@ export interface Plan {
 export const anyLogDir = 'any';
 
 /** Reads a reassignment file (ReassignPartitionsCommand.parsePartitionReassignmentData). */
-export function readPlan({ profile }: ToolContext, text: string): Plan {
+export function readPlan({ profile }: ToolCall, text: string): Plan {
   const version = versions[profile.toolVersion];
   const parsed = parseJson(text, jacksonReleases[profile.toolVersion]);
   if (!parsed.ok) {
@@ -83,7 +83,7 @@ export function readPlan({ profile }: ToolContext, text: string): Plan {
 }
 
 /** Reads a reassignment file and checks that it can be executed (parseExecuteAssignmentArgs). */
-export function readExecutablePlan(context: ToolContext, text: string): Plan {
+export function readExecutablePlan(context: ToolCall, text: string): Plan {
   const { profile } = context;
   const version = versions[profile.toolVersion];
   const plan = readPlan(context, text);
@@ -113,7 +113,7 @@ export function readExecutablePlan(context: ToolContext, text: string): Plan {
 
 /** Reads the topics and the brokers for --generate (parseGenerateAssignmentArgs). */
 export function readMoveRequest(
-  { profile }: ToolContext,
+  { profile }: ToolCall,
   text: string,
   brokerList: string,
 ): { readonly topics: readonly string[]; readonly brokers: readonly number[] } {
@@ -136,7 +136,7 @@ export function readMoveRequest(
   return { topics, brokers };
 }
 
-function readTopics(profile: ToolContext['profile'], text: string): readonly string[] {
+function readTopics(profile: ToolCall['profile'], text: string): readonly string[] {
   const version = versions[profile.toolVersion];
   const parsed = parseJson(text, jacksonReleases[profile.toolVersion]);
   if (!parsed.ok) throw adminOperationException(profile, 'The input string is not a valid JSON');

@@ -6,7 +6,7 @@ import { getOrExecutionException } from '../futureCalls';
 import { readTextFile } from '../inputFiles';
 import { runCommand } from '../runCommand';
 import type { ThrownIn } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool, ToolCluster, ToolOutput } from '../tool';
 import { cancel } from './cancel';
 import { execute } from './execute';
 import { generate } from './generate';
@@ -17,7 +17,7 @@ import { runOnZooKeeper } from './throughZooKeeper';
 import { verify } from './verify';
 
 /** kafka-reassign-partitions (ReassignPartitionsCommand: kafka.admin in 2.8, later org.apache.kafka.tools.reassign). */
-export const reassignPartitions: Tool = (context) =>
+export const reassignPartitions: Tool<BasicContext> = (context) =>
   runCommand(
     context,
     parseReassignPartitionsOptions(context.argv, context.profile),
@@ -31,7 +31,7 @@ export const reassignPartitions: Tool = (context) =>
   );
 
 function withThrottlesOfRelease(
-  { environment }: ToolContext,
+  { environment }: ToolCluster,
   options: ReassignPartitionsOptions,
 ): ReassignPartitionsOptions {
   const rate = (exact: number | bigint) =>
@@ -43,7 +43,7 @@ function withThrottlesOfRelease(
   };
 }
 
-function openSession(context: ToolContext, options: ReassignPartitionsOptions): AdminSession {
+function openSession(context: BasicContext, options: ReassignPartitionsOptions): AdminSession {
   const { bootstrapController, bootstrapServer = '', commandConfig } = options;
   const [servers, endpointType] =
     bootstrapController === undefined
@@ -75,7 +75,7 @@ function* run(session: AdminSession, options: ReassignPartitionsOptions): Waitin
  * Prints an exception to standard output, and returns the exit code. The real tool does not catch exceptions while it
  * parses the options, so the JVM prints those to standard error.
  */
-function fail(context: ToolContext, thrown: JavaException, thrownIn: ThrownIn): number {
+function fail(context: ToolOutput, thrown: JavaException, thrownIn: ThrownIn): number {
   if (thrownIn === 'options') return failAsJvmDoes(context, thrown);
   return failOnStdout(context, `Error: ${thrown.message}`, thrown);
 }

@@ -6,7 +6,7 @@ import { listReassignments, type OngoingReassignment } from '../../clients/admin
 import { describeNodes, describeTopics, type TopicDescription } from '../../clients/admin/topics';
 import type { AdminClient } from '../../clients/adminClient';
 import { exceptionOf } from '../../clients/exceptions';
-import type { ToolContext } from '../tool';
+import type { BasicContext } from '../tool';
 import { executionFailed } from './failure';
 import { type ReassignVersion, versions } from './versions';
 
@@ -14,7 +14,7 @@ import { type ReassignVersion, versions } from './versions';
 export abstract class Session {
   readonly version: ReassignVersion;
 
-  constructor(readonly context: ToolContext) {
+  constructor(readonly context: BasicContext) {
     this.version = versions[context.profile.toolVersion];
   }
 
@@ -40,7 +40,7 @@ export abstract class Session {
 /** Reaches the cluster through an admin client, which may be connected to controllers (KIP-919). */
 export class AdminSession extends Session {
   constructor(
-    context: ToolContext,
+    context: BasicContext,
     readonly admin: AdminClient,
   ) {
     super(context);

@@ -14,7 +14,7 @@ import { connectToZooKeeper } from '../../clients/zooKeeperConnection';
 import { readTextFile } from '../inputFiles';
 import { runtimeException } from '../javaExceptions';
 import { commandFailed, orThrow, Thrown } from '../thrown';
-import type { ToolContext } from '../tool';
+import type { BasicContext } from '../tool';
 import { assignmentJson } from './currentAssignment';
 import { alreadyRunningText, rollbackText, startedText, verifyWarning } from './execute';
 import { exitErrorOnStdout } from './failure';
@@ -31,7 +31,7 @@ const noLogDirs: ReadonlyMap<string, string> = new Map();
 
 class ToolRunOnZooKeeper extends Session {
   constructor(
-    context: ToolContext,
+    context: BasicContext,
     private readonly zooKeeper: ZooKeeper,
   ) {
     super(context);
@@ -66,7 +66,7 @@ class ToolRunOnZooKeeper extends Session {
  * to a znode that the controller watches.
  */
 export function* runOnZooKeeper(
-  context: ToolContext,
+  context: BasicContext,
   connectString: string,
   options: ReassignPartitionsOptions,
 ): Waiting<void> {

@@ -14,7 +14,7 @@ import { printLog } from '../output';
 import { pauseForInterval } from '../pausingWork';
 import { runCommand } from '../runCommand';
 import { orThrow, Thrown } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool, ToolPace } from '../tool';
 import { parseReplicaVerificationOptions, type ReplicaVerificationOptions } from './options';
 import { versions } from './versions';
 
@@ -26,14 +26,14 @@ interface PartitionReplicas extends TopicPartition {
  * kafka-replica-verification (org.apache.kafka.tools.ReplicaVerificationTool; in 2.8 its package is kafka.tools). It
  * reports the largest lag of the replicas at regular intervals, until the user stops it.
  */
-export const replicaVerification: Tool = (context) => {
+export const replicaVerification: Tool<BasicContext & ToolPace> = (context) => {
   const { isDeprecated } = versions[context.profile.toolVersion];
   if (isDeprecated) log(context, 'WARN', 'This tool is deprecated and may be removed in a future major release.');
   const parsed = parseReplicaVerificationOptions(context.argv, context.profile);
   return runCommand(context, parsed, (options) => verify(context, options));
 };
 
-function* verify(context: ToolContext, options: ReplicaVerificationOptions): Waiting<number> {
+function* verify(context: BasicContext & ToolPace, options: ReplicaVerificationOptions): Waiting<number> {
   const { topicsOptionName, startMessageEnd: finalPunctuation } = versions[context.profile.toolVersion];
   const admin = openAdmin(context, options.bootstrapServer, /* propertiesFile */ undefined);
   const partitions = javaTopicPartitionOrder(yield* partitionsOf(admin, options.topics));
@@ -103,6 +103,6 @@ function* findMaxLag(admin: AdminClient, partitions: readonly PartitionReplicas[
   return largest;
 }
 
-function log(context: ToolContext, level: 'WARN' | 'ERROR', message: string): void {
+function log(context: BasicContext, level: 'WARN' | 'ERROR', message: string): void {
   printLog(context, level, message, versions[context.profile.toolVersion].logger);
 }

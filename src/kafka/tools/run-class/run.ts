@@ -1,4 +1,4 @@
-import type { Tool, ToolContext } from '../tool';
+import type { Tool, ToolCall, ToolContext, ToolOutput } from '../tool';
 import { fromClassOn } from './options';
 import { deprecatedClasses, mainClasses } from './versions';
 
@@ -14,7 +14,9 @@ const streamsDemo =
  * kafka-run-class: runs a tool by its main class. In Kafka 2.8, this is the only way to run GetOffsetShell.
  * @param findTool returns the tool for a command name such as 'kafka-topics', or an error message if there is none
  */
-export function runClass(findTool: (name: string, context: ToolContext) => Promise<Tool> | string): Tool {
+export function runClass(
+  findTool: (name: string, context: ToolCall & ToolOutput) => Promise<Tool> | string,
+): Tool<ToolCall & ToolOutput> {
   return async (context) => {
     const [mainClass, ...argv] = fromClassOn(context.argv);
     if (mainClass === undefined) {

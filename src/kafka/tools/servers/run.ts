@@ -8,13 +8,13 @@ import { versionLines } from '../../parsing/toolVersion';
 import { loadProperties } from '../inputFiles';
 import { printLines } from '../output';
 import { Thrown } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool, ToolCall, ToolCluster, ToolInput, ToolOutput } from '../tool';
 import { splitDaemon, startOptions, stopOptionsIn } from './options';
 import type { KafkaStart } from './servers';
 import { versions } from './versions';
 
 /** kafka-server-start.sh and its main class, kafka.Kafka. */
-export const kafkaServerStart: Tool = async (context) => {
+export const kafkaServerStart: Tool<BasicContext & ToolInput> = async (context) => {
   const { argv, profile } = context;
   if (argv.length === 0) {
     context.out('USAGE: kafka-server-start.sh [-daemon] server.properties [--override property=value]*');
@@ -42,7 +42,7 @@ export const kafkaServerStart: Tool = async (context) => {
 };
 
 function readSettings(
-  context: ToolContext,
+  context: ToolCall,
   file: string,
   options: readonly JoptOption[],
   args: readonly string[],
@@ -61,7 +61,7 @@ function readSettings(
 }
 
 /** kafka-server-stop.sh. It compares the options with the text of the lines node.id and process.roles. */
-export const kafkaServerStop: Tool = async (context) => {
+export const kafkaServerStop: Tool<BasicContext> = async (context) => {
   const args = versions[context.profile.toolVersion].canSelectNodes ? context.argv : [];
   const valueOf = (option: string) => stopOptionsIn(args).find(({ name }) => name === option)?.value;
   const [nodeId, role] = [valueOf('node-id'), valueOf('process-role')];
@@ -76,7 +76,7 @@ export const kafkaServerStop: Tool = async (context) => {
   return exitCode ?? 1;
 };
 
-export const zooKeeperServerStart: Tool = async (context) => {
+export const zooKeeperServerStart: Tool<BasicContext> = async (context) => {
   const { isDaemon, args } = splitDaemon(context.argv);
   const [file] = args;
   if (file === undefined) {
@@ -90,7 +90,7 @@ export const zooKeeperServerStart: Tool = async (context) => {
   return (await context.openServers()).startZooKeeper({ file, settings, isDaemon, texts });
 };
 
-export const zooKeeperServerStop: Tool = async (context) => {
+export const zooKeeperServerStop: Tool<ToolOutput & ToolCluster> = async (context) => {
   const exitCode = (await context.openServers()).stopZooKeeper();
   if (exitCode === undefined) context.out('No zookeeper server to stop');
   return exitCode ?? 1;

@@ -14,7 +14,7 @@ import { controllerListener } from '../../../sim/model/listeners';
 import { defaultLevels, parseFeatureLevel, throwUnknownVersion } from '../featureMapping';
 import { runtimeException } from '../javaExceptions';
 import { exitError, Thrown } from '../thrown';
-import type { ToolContext } from '../tool';
+import type { BasicContext, ToolCall } from '../tool';
 import { type Config, directories } from './directories';
 import { parseInitialControllers } from './initialControllers';
 import type { StorageOptions } from './options';
@@ -27,7 +27,7 @@ const metadataVersion = 'metadata.version';
 const kraftVersion = 'kraft.version';
 
 /** `format` of 3.9 and later (StorageTool.runFormatCommand, org.apache.kafka.metadata.storage.Formatter). */
-export function format(toolContext: ToolContext, config: Config, options: FormatOptions): void {
+export function format(toolContext: BasicContext, config: Config, options: FormatOptions): void {
   // The real tool knows only its release, not the cluster's mode. A profile with ZooKeeper lacks the features.
   const context = { ...toolContext, profile: kraftProfileOf(toolContext.profile) };
   const { profile, environment, disks } = context;
@@ -109,7 +109,7 @@ export function alreadyFormatted(directory: string): Error {
   );
 }
 
-function releaseNamed({ profile }: ToolContext, name: string) {
+function releaseNamed({ profile }: ToolCall, name: string) {
   const version = metadataVersionNamed(profile, name);
   if (version) return version;
   // A release without `versionRangeText` lists all known versions in its error message.
@@ -156,7 +156,7 @@ function initialVoters(config: Config, { quorumOption, initialControllers: voter
  * @param level the level of metadata.version
  */
 function featureLevels(
-  { profile }: ToolContext,
+  { profile }: ToolCall,
   requestedLevels: ReadonlyMap<string, number>,
   level: number,
   hasStaticQuorum: boolean,

@@ -7,21 +7,21 @@ import { loadProperties } from '../inputFiles';
 import { printLines, printLog } from '../output';
 import { runCommand } from '../runCommand';
 import { exitError, Thrown } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool } from '../tool';
 import { type Config, directories } from './directories';
 import { alreadyFormatted, type FormatOptions, format, requireKraftConfig } from './format';
 import { parseStorageOptions, type StorageOptions } from './options';
 import { versions } from './versions';
 
 /** kafka-storage (kafka.tools.StorageTool). It uses the simulated nodes' directories, not this machine's disk. */
-export const storage: Tool = (context) => {
+export const storage: Tool<BasicContext> = (context) => {
   const parsed = parseStorageOptions(context.argv, context.profile);
   return runCommand(context, parsed, (options) => run(context, options), failAsJvmDoes);
 };
 // A course creates the id of its cluster before anything else exists.
 storage.runsWithoutCluster = ([command]) => command === 'random-uuid';
 
-async function run(context: ToolContext, options: StorageOptions): Promise<number> {
+async function run(context: BasicContext, options: StorageOptions): Promise<number> {
   const { profile, environment } = context;
   const { isKraftStable } = versions[profile.toolVersion];
   switch (options.command) {
@@ -46,7 +46,7 @@ async function run(context: ToolContext, options: StorageOptions): Promise<numbe
   return 0;
 }
 
-function printInfo(context: ToolContext, config: Config): number {
+function printInfo(context: BasicContext, config: Config): number {
   const { disks } = context;
   // `found` is a directory's meta.properties. It is undefined if the directory is not formatted or does not exist.
   const all = directories(config).map((directory) => ({ directory, found: disks.metaProperties(directory) }));
@@ -87,7 +87,7 @@ function printInfo(context: ToolContext, config: Config): number {
 }
 
 /** `format` before Kafka 3.3, when KRaft was a preview. */
-function formatKraftPreview(context: ToolContext, config: Config, options: FormatOptions): void {
+function formatKraftPreview(context: BasicContext, config: Config, options: FormatOptions): void {
   requireKraftConfig(config);
   const clusterId = parseUuid(options.clusterId);
   if (!clusterId.ok)
@@ -107,7 +107,7 @@ function formatKraftPreview(context: ToolContext, config: Config, options: Forma
 }
 
 /** KafkaConfig's checks for a KRaft node. */
-function checkConfig(context: ToolContext, config: Config): void {
+function checkConfig(context: BasicContext, config: Config): void {
   const refuse = (message: string) => new Thrown(configException(message));
   const { requiredConfigs, numPartitionsWarning } = versions[context.profile.toolVersion];
   // Kafka copies broker.id to a missing node.id.
@@ -138,7 +138,7 @@ function metaPropertiesText({ clusterId, directoryId, nodeId, version }: MetaPro
 }
 
 /** Checks that each feature contains "=", as in "name=level". */
-function requireLevels({ profile }: ToolContext, features: readonly string[]): void {
+function requireLevels({ profile }: BasicContext, features: readonly string[]): void {
   const withoutLevel = features.find((feature) => !feature.includes('='));
   if (withoutLevel === undefined) return;
   if (versions[profile.toolVersion].checksFeatureFormat)

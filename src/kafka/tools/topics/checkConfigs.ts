@@ -5,11 +5,11 @@ import { checkTopicConfigs } from '../../../sim/cluster/configs/checkTopicConfig
 import { parseConfig } from '../../../sim/cluster/configs/configValue';
 import { warnOfDuplicates } from '../../clients/duplicateValues';
 import { Thrown } from '../thrown';
-import type { ToolContext } from '../tool';
+import type { ToolCall, ToolCluster } from '../tool';
 import type { TopicsOptions } from './options';
 
 /** Checks --config before anything is sent. The real tool runs LogConfig.validate itself. @throws Thrown */
-export function checkConfigs(context: ToolContext, options: TopicsOptions): void {
+export function checkConfigs(context: ToolCall & ToolCluster, options: TopicsOptions): void {
   if (options.configs.length === 0) return;
   const catalog = configCatalog(context.profile.id);
   const texts = new Map(options.configs);
@@ -19,7 +19,7 @@ export function checkConfigs(context: ToolContext, options: TopicsOptions): void
 }
 
 /** Kafka warns while it parses the values. It does so after it has checked the names, and up to the first error. */
-function warnOfLists({ environment }: ToolContext, table: ConfigTable, texts: ReadonlyMap<string, string>): void {
+function warnOfLists({ environment }: ToolCluster, table: ConfigTable, texts: ReadonlyMap<string, string>): void {
   if ([...texts.keys()].some((name) => !table.has(name))) return;
   for (const [name, definition] of table) {
     const text = texts.get(name);

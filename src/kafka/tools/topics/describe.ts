@@ -10,7 +10,7 @@ import type { Session } from '../adminSession';
 import { inHashMapOrder } from '../hashMapOrder';
 import { runtimeException } from '../javaExceptions';
 import { Thrown, throwFirstFailure } from '../thrown';
-import type { ToolContext } from '../tool';
+import type { ToolCall, ToolOutput } from '../tool';
 import { toolsVersions } from '../versions';
 import type { TopicsOptions } from './options';
 import { matchesPartitionFilter, partitionLine, replicationFactorOf, showsWholeTopics, topicLine } from './render';
@@ -77,7 +77,7 @@ interface ClusterState {
 }
 
 function printTopics(
-  context: ToolContext,
+  context: ToolCall & ToolOutput,
   options: TopicsOptions,
   descriptions: Iterable<TopicDescription>,
   configs: readonly ReturnType<typeof shownConfigs>[],

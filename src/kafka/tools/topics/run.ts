@@ -14,7 +14,7 @@ import { openAdmin, type Session } from '../adminSession';
 import { failUncaught, logStackTrace } from '../failures';
 import { runCommand } from '../runCommand';
 import { orThrow, outsideTryBlock, Thrown, type ThrownIn, throwFirstFailure } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool } from '../tool';
 import { toolsVersions } from '../versions';
 import { checkConfigs } from './checkConfigs';
 import { describe } from './describe';
@@ -25,7 +25,7 @@ import { topicsThroughZooKeeper } from './throughZooKeeper';
 import { versions } from './versions';
 
 /** kafka-topics (kafka.admin.TopicCommand in 2.8, org.apache.kafka.tools.TopicCommand later). */
-export const topics: Tool = (context) =>
+export const topics: Tool<BasicContext> = (context) =>
   runCommand(
     context,
     parseTopicsOptions(context.argv, context.profile),
@@ -100,7 +100,7 @@ function* remove(session: Session, options: TopicsOptions): Waiting<void> {
   throwFirstFailure(yield* deleteTopics(session.admin, yield* existingTopics(session, options)));
 }
 
-function fail(context: ToolContext, thrown: JavaException, thrownIn: ThrownIn): number {
+function fail(context: BasicContext, thrown: JavaException, thrownIn: ThrownIn): number {
   if (thrownIn === 'options') return failUncaught(context, thrown);
   context.out(`Error while executing topic command : ${thrown.message}`);
   logStackTrace(context, thrown, versions[context.profile.toolVersion].logger);

@@ -6,7 +6,7 @@ import { exceptionOf } from '../../clients/exceptions';
 import { outOfMemoryMessage, type ZooKeeperAdmin } from '../../clients/zooKeeperAdmin';
 import { inHashMapOrder } from '../hashMapOrder';
 import { Thrown } from '../thrown';
-import type { ToolContext } from '../tool';
+import type { BasicContext, ToolCall, ToolOutput } from '../tool';
 import { checkConfigs } from './checkConfigs';
 import type { TopicsOptions } from './options';
 import {
@@ -19,7 +19,7 @@ import {
 } from './render';
 import { filterTopics } from './selection';
 
-type Action = (context: ToolContext, admin: ZooKeeperAdmin, options: TopicsOptions) => void;
+type Action = (context: BasicContext, admin: ZooKeeperAdmin, options: TopicsOptions) => void;
 
 const adminOperationError = (message: string): Thrown =>
   new Thrown({ exception: 'kafka.admin.AdminOperationException', message });
@@ -79,7 +79,7 @@ export const topicsThroughZooKeeper: Readonly<Record<TopicsOptions['action'], Ac
   },
 };
 
-function alterTopic(context: ToolContext, admin: ZooKeeperAdmin, name: string, options: TopicsOptions): void {
+function alterTopic(context: ToolOutput, admin: ZooKeeperAdmin, name: string, options: TopicsOptions): void {
   if (options.configs.length > 0 || options.configsToDelete.length > 0) {
     context.out(
       'WARNING: Altering topic configuration from this script has been deprecated and may be removed in future ' +
@@ -105,7 +105,7 @@ function alterTopic(context: ToolContext, admin: ZooKeeperAdmin, name: string, o
 }
 
 function describeTopic(
-  context: ToolContext,
+  context: ToolCall & ToolOutput,
   admin: ZooKeeperAdmin,
   name: string,
   options: TopicsOptions,

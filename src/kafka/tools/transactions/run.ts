@@ -17,7 +17,7 @@ import { inHashMapOrder } from '../hashMapOrder';
 import { prettyTable, printLines } from '../output';
 import { runCommand } from '../runCommand';
 import { exitError, outsideTryBlock, type ThrownIn } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool, ToolCall, ToolOutput } from '../tool';
 import { hangingTransactions, minuteMs } from './hanging';
 import { type CommandOf, parseTransactionsOptions, type TransactionsOptions } from './options';
 import { requestFailed } from './requestFailed';
@@ -26,7 +26,7 @@ import { requestFailed } from './requestFailed';
 const transactionTimeoutMs = 60_000;
 
 /** kafka-transactions (org.apache.kafka.tools.TransactionsCommand), since 3.0. */
-export const transactions: Tool = (context) =>
+export const transactions: Tool<BasicContext> = (context) =>
   runCommand(
     context,
     parseTransactionsOptions(context.argv, context.profile),
@@ -38,7 +38,12 @@ export const transactions: Tool = (context) =>
   );
 
 /** Prints an error (TransactionsCommand.printErrorAndExit). `options` is undefined if their parsing failed. */
-function fail(context: ToolContext, thrown: JavaException, phase: ThrownIn, options?: TransactionsOptions): number {
+function fail(
+  context: ToolCall & ToolOutput,
+  thrown: JavaException,
+  phase: ThrownIn,
+  options?: TransactionsOptions,
+): number {
   if (!options) return failUncaught(context, thrown);
   if (phase === 'options') return failAsJvmDoes(context, thrown);
   context.err(`${failureMessages[options.command]}: ${thrown.message}. Enable debug logging for additional detail.`);
@@ -75,7 +80,7 @@ function* runAction(session: Session, options: TransactionsOptions): Waiting<voi
 /** A table's columns: for each title, the function that returns an item's cell. */
 type Columns<T> = Readonly<Record<string, (item: T) => string | number>>;
 
-function printTable<T>(context: ToolContext, items: readonly T[], columns: Columns<T>): void {
+function printTable<T>(context: ToolOutput, items: readonly T[], columns: Columns<T>): void {
   const rows = items.map((item) => Object.values(columns).map((cellOf) => cellOf(item)));
   printLines(context, prettyTable(Object.keys(columns), rows));
 }

@@ -12,7 +12,7 @@ import { printLog } from '../output';
 import { type PausingWork, runWithPauses } from '../pausingWork';
 import { runCommand } from '../runCommand';
 import { orThrow } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool, ToolCluster, ToolPace } from '../tool';
 import { parseVerifiableConsumerOptions, type VerifiableConsumerOptions } from './options';
 import { versions } from './versions';
 
@@ -22,12 +22,12 @@ const maxPollRecords = 500;
 const pollIntervalMs = 1000;
 
 /** kafka-verifiable-consumer (org.apache.kafka.tools.VerifiableConsumer): prints each action as a JSON event. */
-export const verifiableConsumer: Tool = (context) => {
+export const verifiableConsumer: Tool<BasicContext & ToolPace> = (context) => {
   const parsed = parseVerifiableConsumerOptions(context.argv, context.profile, context.readFile);
   return runCommand(context, parsed, (options) => runWithPauses(context, consume(context, options)), failAsJvmDoes);
 };
 
-function* consume(context: ToolContext, options: VerifiableConsumerOptions): PausingWork<number> {
+function* consume(context: BasicContext & ToolPace, options: VerifiableConsumerOptions): PausingWork<number> {
   const printEvent = (name: string, fields: object = {}) =>
     context.out(JSON.stringify({ timestamp: context.environment.clock.nowMs, name, ...fields }));
   const consumer = orThrow(
@@ -74,7 +74,7 @@ function* consume(context: ToolContext, options: VerifiableConsumerOptions): Pau
  * committed together.
  */
 function* readRecords(
-  context: ToolContext,
+  context: ToolCluster & ToolPace,
   consumer: ConsumerClient,
   { maxMessages, isVerbose, usesAutoCommit }: VerifiableConsumerOptions,
   printEvent: (name: string, fields: object) => void,

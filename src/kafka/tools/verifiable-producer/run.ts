@@ -24,7 +24,7 @@ import {
 } from '../pacedLoad';
 import { runCommand } from '../runCommand';
 import { orThrow } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { BasicContext, Tool, ToolCluster, ToolOutput, ToolPace } from '../tool';
 import { versions } from './versions';
 
 /** The records per second of an endless run without a rate. At full speed, it would reach its limit in seconds. */
@@ -52,7 +52,7 @@ interface VerifiableProducerOptions {
  * kafka-verifiable-producer (org.apache.kafka.tools.VerifiableProducer): writes 0, 1, 2 and so on, and prints an event
  * in JSON for each record.
  */
-export const verifiableProducer: Tool = (context) => {
+export const verifiableProducer: Tool<BasicContext & ToolPace> = (context) => {
   const { parser, hasNewOptionNames } = versions[context.profile.toolVersion];
   const tool: ArgparseTool<VerifiableProducerOptions> = {
     prog: 'verifiable-producer',
@@ -82,7 +82,7 @@ export const verifiableProducer: Tool = (context) => {
   return runCommand(context, parsed, (options) => produce(context, options), failAsJvmDoes);
 };
 
-function* produce(context: ToolContext, options: VerifiableProducerOptions): Waiting<number> {
+function* produce(context: ToolOutput & ToolCluster & ToolPace, options: VerifiableProducerOptions): Waiting<number> {
   const { throughput, topic } = options;
   const stalls = throughput === 0 && (options.maxMessages < 0 || options.maxMessages >= recordsAtRateZero);
   const maxMessages = stalls ? recordsAtRateZero : options.maxMessages;

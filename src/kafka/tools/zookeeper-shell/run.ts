@@ -3,7 +3,7 @@ import { awaited, runWaiting, type Waiting } from '../../../base/waiting';
 import { printLog } from '../output';
 import { InputChunks, LineSplitter } from '../standardInput';
 import { Thrown } from '../thrown';
-import type { Tool, ToolContext } from '../tool';
+import type { Tool, ToolCall, ToolContext, ToolOutput } from '../tool';
 import type { ShellRelease } from './command';
 import { parseIntOption, ShellCrash } from './failures';
 import { splitArguments, tlsOption } from './options';
@@ -80,7 +80,7 @@ function* runShell(context: ToolContext, release: ShellRelease): Waiting<number>
  * Reads the shell's own options, which come before the command (ZooKeeperMain.MyCommandOptions.parseOptions). Kafka's
  * script adds -server at the front.
  */
-function readArguments(context: ToolContext): {
+function readArguments(context: ToolCall & ToolOutput): {
   readonly server: string;
   readonly timeoutMs: number;
   readonly command: readonly string[];

@@ -5,7 +5,7 @@ import { type ConnectString, parseConnectString } from '../../clients/connectStr
 import { ZooKeeperClient, zooKeeperAnswers } from '../../clients/zooKeeper';
 import { type CommonsLine, optionGroupProblem, parseCommonsCli } from '../../parsing/commonsCli';
 import { printLog } from '../output';
-import type { ToolContext } from '../tool';
+import type { ToolCluster, ToolInput, ToolOutput } from '../tool';
 import type { Shell, ShellRelease, WatchKind } from './command';
 import { parseIntOption, ShellCrash, ShellFailure } from './failures';
 import { Watches } from './watches';
@@ -20,7 +20,7 @@ interface ConnectionLogEntry {
 
 /** The entries that the ZooKeeper client logs when it cannot connect to an address. */
 function connectionLog(
-  { environment }: ToolContext,
+  { environment }: ToolCluster,
   address: { readonly host: string; readonly port: number },
   release: ShellRelease,
 ): readonly ConnectionLogEntry[] {
@@ -97,7 +97,7 @@ export class InteractiveShell implements Shell {
   private readonly history = new Map<number, string>();
 
   constructor(
-    private readonly context: ToolContext,
+    private readonly context: ToolOutput & ToolCluster & ToolInput,
     readonly release: ShellRelease,
     private server: string,
     private readonly sessionTimeoutMs: number,

@@ -1,20 +1,18 @@
 import { readTextIfReadable } from '../../../../host/files/wholeText';
 import { currentHost } from '../../../../host/host';
 import type { Streams } from '../../../../host/terminal/streams';
-import type { ToolContext } from '../../../../kafka/tools/tool';
+import type { ToolCall, ToolInput } from '../../../../kafka/tools/tool';
 import { readPreparedText } from '../../../../storage/files/preparedFiles';
 import { currentRecorder } from '../../../../storage/sessions/openSessions';
 import { flushBeforeWait, wholeInput } from '../commandStreams';
 import { hintAtByteOrderMark } from '../hints/byteOrderHint';
 import type { ToolWatcher } from './toolWatcher';
 
-type ToolInput = Pick<ToolContext, 'readFile' | 'readInput' | 'prepareToPoll' | 'pollInput' | 'readLine'>;
-
 /** Every byte order mark begins with this byte or a higher one. */
 const lowestMarkByte = 0xef;
 
 /** How one of Kafka's tools reads files, its standard input and typed lines. */
-export function toolInput(streams: Streams, watcher: ToolWatcher | undefined): ToolInput {
+export function toolInput(streams: Streams, watcher: ToolWatcher | undefined): ToolInput & Pick<ToolCall, 'readFile'> {
   let hasReadInput = false;
   return {
     readFile: (path, encoding) => {
@@ -22,6 +20,9 @@ export function toolInput(streams: Streams, watcher: ToolWatcher | undefined): T
       watcher?.noteFile(path, text);
       if (text && text.charCodeAt(0) >= lowestMarkByte) hintAtByteOrderMark(streams, text, path);
       return text;
+    },
+    get isTerminal() {
+      return streams.isTerminal(0) && streams.isTerminal(1);
     },
     readInput: () => wholeInput(streams),
     prepareToPoll: async () => streams.waitForInput?.('takeInput'),
