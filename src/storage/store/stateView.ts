@@ -3,14 +3,8 @@ import type { Profile } from '../../base/profiles/profile';
 import type { ScramCredential } from '../../base/protocol/security';
 import type { Connection } from '../../host/interfaces/databases';
 import type { ScheduledAction } from '../../sim/model/actions';
-import {
-  type ActiveController,
-  type ClusterNode,
-  noLeader,
-  type Partition,
-  type PartitionKey,
-  type Topic,
-} from '../../sim/model/cluster';
+import { believedPartition, partitionInOldMetadata, type RememberedPast } from '../../sim/model/brokerBeliefs';
+import type { ActiveController, ClusterNode, Partition, PartitionKey, Topic } from '../../sim/model/cluster';
 import type {
   ClusterState,
   HistoryPart,
@@ -66,6 +60,18 @@ export class StateView extends LogsView implements ClusterView {
   readonly newRecords = new RecordWriter(this);
   private readonly earlierPartitions = new EarlierPartitions(this, () => this.newRecords.flush());
   private readonly recentElections = new RecentElections(this, () => this.newRecords.flush());
+  private readonly rememberedPast: RememberedPast = {
+    partitionAt: (current, timeMs, endOffset) => this.earlierPartitions.partition(current, timeMs, endOffset),
+    lastIsr: (current, leaderEpoch) => this.earlierPartitions.lastIsr(current, leaderEpoch),
+    startMs: (id) => {
+      const start = this.startOffset(id);
+      return start === -1 ? undefined : this.recordTimeMs(start);
+    },
+    registration: (id) => {
+      this.newRecords.flush();
+      return registrationAfter(this, id, this.startOffset(id));
+    },
+  };
   readonly recordCount = new RecordCount(this, {
     read: (name) => this.meta(name),
     write: (name, value) => this.writeMeta(name, value),
@@ -142,31 +148,19 @@ export class StateView extends LogsView implements ClusterView {
   }
 
   partitionKnownTo(brokerId: number, partition: Partition): Partition | undefined {
-    const known = this.partitionInMetadataOf(brokerId, partition);
-    if (known === partition || known?.leader !== brokerId) return known;
-    // A leader whose requests still reach the controller changes its ISR, and learns the result from the answer.
-    const { controllerCutSinceMs = Infinity, metadataCutSinceMs } = this.node(brokerId)!;
-    if (controllerCutSinceMs <= metadataCutSinceMs! || hasOldEffect(this, 'leaderMissesOwnIsrChanges')) return known;
-    return { ...known, isr: this.earlierPartitions.lastIsr(partition, known.leaderEpoch) ?? known.isr };
+    const broker = this.cutOffBroker(brokerId);
+    return broker ? believedPartition(this, this.rememberedPast, broker, partition) : partition;
   }
 
   partitionInMetadataOf(brokerId: number, partition: Partition): Partition | undefined {
-    const broker = this.cuts().length === 0 ? undefined : this.node(brokerId);
-    if (broker?.metadataCutSinceMs === undefined) return partition;
-    const known = this.earlierPartitions.partition(partition, broker.metadataCutSinceMs, broker.firstMissedOffset);
-    if (known?.leader !== brokerId || known.leaderEpoch === partition.leaderEpoch) return known;
-    return this.isUninformedProcess(broker) ? { ...known, leader: noLeader } : known;
+    const broker = this.cutOffBroker(brokerId);
+    return broker ? partitionInOldMetadata(this, this.rememberedPast, broker, partition) : partition;
   }
 
-  /** A new process can register in ZooKeeper without hearing the controller. It does not lead what the old one led. */
-  private isUninformedProcess(broker: ClusterNode): boolean {
-    const { id, metadataCutSinceMs = Infinity, firstMissedOffset = Infinity } = broker;
-    const start = this.startOffset(id);
-    if (start === -1 || !broker.incarnationRegistered || hasOldEffect(this, 'restartedBrokerStillLeads')) return false;
-    if (hasOldEffect(this, 'startingBrokerStillLeads')) return this.recordTimeMs(start)! > metadataCutSinceMs;
-    this.newRecords.flush();
-    const first = registrationAfter(this, id, start);
-    return first !== undefined && (first.timeMs > metadataCutSinceMs || first.offset >= firstMissedOffset);
+  /** Undefined unless the broker misses the controller's decisions. */
+  private cutOffBroker(id: number): ClusterNode | undefined {
+    const broker = this.cuts().length === 0 ? undefined : this.node(id);
+    return broker?.metadataCutSinceMs === undefined ? undefined : broker;
   }
 
   partitionAtFreezeOf(brokerId: number, partition: Partition): Partition | undefined {
