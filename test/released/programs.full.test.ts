@@ -1,10 +1,11 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runJavaScript, tokensOf, vitestArgv } from '../docs/pageExamples';
 import { newSandbox } from '../features/operations/clock/fourWays';
 import { hasBats } from '../machine';
-import type { Answer } from '../process/sandbox';
+import { type Answer, projectFolder } from '../process/sandbox';
+import { namesIn } from '../projectFiles';
 
 const pageOf = (guide: string): string => `test/released/programs/${guide}.md`;
 
@@ -37,28 +38,55 @@ test("the README's script sees the failover", () => {
   expect([stdout.match(/Leader: \d/g), stderr, exitCode]).toEqual([['Leader: 1', 'Leader: 2'], '', 0]);
 });
 
+test('a plain script sees the failover', () => {
+  const answer = runWith({ 'crash.sh': blocksOf('scripts', 'sh')[0]! }, 'kafka-lab shell crash.sh');
+  expect(answer).toEqual({ stdout: 'Created topic pay.\nBroker 2 has taken over.\n', stderr: '', exitCode: 0 });
+});
+
+test('a lab still passes lint', () => {
+  const answer = runWith(
+    { 'crash.md': blocksOf('scripts', 'markdown')[0]! },
+    'kafka-lab lab lint crash.md --yes --strict',
+  );
+  expect(answer).toEqual({ stdout: 'ok crash.md\n', stderr: '', exitCode: 0 });
+});
+
 test('a golden file still matches', () => {
-  const [script, line] = blocksOf('testing', 'sh');
-  const files = { 'failover.sh': script!, 'failover.golden': blocksOf('testing', 'text')[0]! };
+  const [, script, line] = blocksOf('scripts', 'sh');
+  const files = { 'failover.sh': script!, 'failover.golden': blocksOf('scripts', 'text')[0]! };
   expect(runWith(files, line!)).toEqual({ stdout: '', stderr: '', exitCode: 0 });
 });
 
 test.runIf(hasBats)('the bats file passes', () => {
-  const answer = runWith({ 'failover.bats': blocksOf('testing', 'bats')[0]! }, 'bats failover.bats');
+  const answer = runWith({ 'failover.bats': blocksOf('scripts', 'bats')[0]! }, 'bats failover.bats');
   expect(answer).toEqual({ stdout: expect.stringMatching(/^1\.\.1\nok 1 /), stderr: '', exitCode: 0 });
 });
 
-test('a runbook that waits for a state prints the same', () => {
-  const runbook = `\`\`\`console\n${blocksOf('testing', 'console')[0]}\`\`\`\n`;
-  const answer = runWith({ 'wait.md': runbook }, 'kafka-lab lab run wait.md --yes --shell');
+/** The sentences of `kafka-lab` may improve, so only its exit codes count. Kafka's tools must print the same. */
+const withoutOwnSentences = (runbook: string): string =>
+  runbook.replace(/^(\$ (?:.*[;&] )?kafka-lab .*\n)(?:(?!\$ |> |```|\[exit code).*\n)*/gm, '$1');
+
+const runbooks = namesIn(join(projectFolder, 'test/released/programs'))
+  .map((name) => name.replace('.md', ''))
+  .filter((guide) => blocksOf(guide, 'console').length > 0);
+
+test.each(runbooks)('the console blocks of %s give the same results as a runbook', (guide) => {
+  const sandbox = newSandbox();
+  const [path, text] = [
+    join(sandbox.folder, 'old.md'),
+    `\`\`\`console\n${blocksOf(guide, 'console').join('')}\`\`\`\n`,
+  ];
+  writeFileSync(path, text);
+  const answer = sandbox.run('kafka-lab lab run old.md --yes --shell --update');
   expect(answer, answer.stdout).toMatchObject({ stderr: '', exitCode: 0 });
+  expect(withoutOwnSentences(readFileSync(path, 'utf8'))).toBe(withoutOwnSentences(text));
 });
 
 test("a user's stand-in for ssh comes before the one that refuses", () => {
-  const start = 'eval "$(kafka-lab env --clock)"; kafka-lab init --seed 7 --clock script --quiet';
+  const start = 'eval "$(kafka-lab env --clock)"; kafka-lab init --seed 7 --quiet';
   const check = '[ "$(command -v ssh)" = "$PWD/stand-ins/ssh" ]';
   const calls = "stand-ins/ssh kafka2 sudo systemctl stop kafka && kafka-lab assert 'broker 2 stopped'";
-  const answer = runWith({}, `${start}\n${blocksOf('testing', 'sh')[2]}${check} && ${calls}`);
+  const answer = runWith({}, `${start}\n${blocksOf('scripts', 'sh')[3]}${check} && ${calls}`);
   expect(answer).toMatchObject({ stderr: '', exitCode: 0 });
 });
 
