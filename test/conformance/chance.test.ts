@@ -1,8 +1,10 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { maskOutput } from '../../src/features/course/labs/masks/masks';
 import { RandomIds } from '../../src/features/course/labs/masks/randomIds';
 import { chanceAnswers } from './chance';
 import { isSkipped } from './compare';
+import { knownDifferences } from './knownDifferences';
 import { commandsOf, readTranscript, recordings } from './transcript';
 
 const paths = new Map(recordings().map(({ profile, name, path }) => [`${profile}/${name}`, path]));
@@ -14,13 +16,18 @@ function maskedLines({ text, out, err, exitCode }) {
 }
 
 test('each mask of chance.ts hides something in each recording that it names', () => {
-  const unused = chanceAnswers.flatMap(({ in: names, command, pattern }) => {
+  const unused = [...chanceAnswers, ...knownDifferences].flatMap(({ in: names, command, pattern }) => {
     const hasRandomPart = (step) =>
       command.test(step.text) && (!pattern || maskedLines(step).some((line) => line.search(pattern) >= 0));
     const isUsed = (name) => paths.has(name) && commandsOf(readTranscript(paths.get(name))).some(hasRandomPart);
     return names.filter((name) => !isUsed(name)).map((name) => `${name}: ${pattern ?? command}`);
   });
   expect(unused).toEqual([]);
+});
+
+test('the manual lists each known difference', () => {
+  const page = readFileSync(new URL('../../docs/reference/differences.md', import.meta.url), 'utf8');
+  for (const { what } of knownDifferences) expect(page).toContain(`| ${what} |`);
 });
 
 test.each([

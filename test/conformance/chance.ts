@@ -115,13 +115,6 @@ export const chanceAnswers: readonly ChanceAnswer[] = [
   },
   { what: 'the same', in: ['4.1-kraft/elections-and-topics'], command: /> parts\.json; .* preferred/ },
   {
-    what: 'a segment that the failed start damaged and retention then deleted; this is not simulated',
-    in: ['3.9-zk/full-dir'],
-    command: /kafka-log-dirs/,
-    pattern: /(KafkaStorageException.*"w-0","size":)\d+/,
-    replacement: '$1N',
-  },
-  {
     what: 'where added partitions were placed',
     in: ['3.9-kraft/topics-alter-delete', '4.1-kraft/topics-alter-delete', '4.3-kraft/topics-alter-delete'],
     command: /--describe --topic 'logs-/,

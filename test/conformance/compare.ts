@@ -5,6 +5,7 @@ import { RandomIds } from '../../src/features/course/labs/masks/randomIds';
 import '../useOwnReader';
 import { type ChanceAnswer, chanceAnswers } from './chance';
 import { withEachWarningOnce } from './connectionWarnings';
+import { knownDifferences } from './knownDifferences';
 import { type Command, commandsOf, type Transcript } from './transcript';
 
 /** The answer to a command, either recorded or to be compared. */
@@ -59,7 +60,7 @@ export class Comparison {
     const differ = (stream: Difference['stream'], real: string, simulator: string) => {
       if (real !== simulator) differences.push({ command: text, stream, real, simulator });
     };
-    const randomPartsOfCommand = chanceAnswers.filter(
+    const randomPartsOfCommand = [...chanceAnswers, ...knownDifferences].filter(
       (each) => each.in.some((name) => name === this.recording) && each.command.test(text),
     );
     const isAboutAddresses = this.recording.includes('/addresses');
