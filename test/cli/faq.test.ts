@@ -6,6 +6,8 @@ test.each([
   ['sleep', 'env --clock'],
   ['KAFKA_LAB_HOME', 'cluster.db'],
   ['two', 'two folders'],
+  ['python', 'kafka-lab serve'],
+  ['sqlite', '--format json'],
   ['report', 'KAFKA_LAB_REPORT=never'],
   ['uninstall', 'npm uninstall --global'],
   ['제거', 'How do I uninstall'],
@@ -18,7 +20,7 @@ test.each([
 
 test('help faq has each answer in both languages', async () => {
   for (const language of ['en', 'ko'])
-    expect((await new User().ok(`kafka-lab help faq --lang ${language}`)).match(/^\S.*\?$/gm)).toHaveLength(7);
+    expect((await new User().ok(`kafka-lab help faq --lang ${language}`)).match(/^\S.*\?$/gm)).toHaveLength(11);
 });
 
 test('the help of assert ends with checks that work', async () => {
