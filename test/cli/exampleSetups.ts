@@ -63,5 +63,5 @@ export const profileOf = (name: string) => (/^(?:migrate|zookeeper)/.test(name) 
 /** The lines that create the cluster on which all examples begin. */
 export function clusterLines(profile: string): string[] {
   const create = 'kafka-topics --bootstrap-server localhost:9092 --create --replica-assignment 1:2:3 --topic';
-  return [`kafka-lab init --seed 7 --profile ${profile}`, `${create} orders`, `${create} payments`];
+  return [`kafka-lab init --seed 7 --clock script --profile ${profile}`, `${create} orders`, `${create} payments`];
 }

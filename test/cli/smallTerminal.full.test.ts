@@ -56,7 +56,7 @@ describe.runIf(hasScript).each(['en_US.UTF-8', 'ko_KR.UTF-8'])('on a terminal of
     const home = `KAFKA_LAB_HOME=${join(sandbox.folder, locale)}`;
     const layout = '--partitions 3 --replication-factor 3';
     const settings = '--config min.insync.replicas=2 --config retention.ms=600000';
-    const setUp = sandbox.shell(`export ${home}; kafka-lab init --seed 7 &&
+    const setUp = sandbox.shell(`export ${home}; kafka-lab init --seed 7 --clock script &&
       kafka-topics --bootstrap-server localhost:9092 --create --topic pay ${layout} ${settings} &&
       kafka-lab produce pay a && kafka-lab broker stop 2 3`);
     expect(setUp.exitCode).toBe(0);
@@ -91,7 +91,7 @@ describe.runIf(hasScript).each(['en_US.UTF-8', 'ko_KR.UTF-8'])('on a terminal of
 test.runIf(hasScript)('a terminal and a pipe get the hint of a drill, and the mark of an unknown lag', async () => {
   const where = new Sandbox();
   const both = async (command) => [await where.onTerminal(`stty cols 80; ${command}`, []), where.run(command).stdout];
-  where.shell(`kafka-lab init --seed 7; kafka-lab produce orders a b
+  where.shell(`kafka-lab init --seed 7 --clock script; kafka-lab produce orders a b
     kafka-console-consumer --bootstrap-server localhost:9092 --topic orders --group g --from-beginning \\
       --max-messages 1 --command-property enable.auto.commit=false`);
   const lags = (await both('kafka-lab status')).map((text) => /^g +Empty +0 +(\S+)$/m.exec(text)?.[1]);

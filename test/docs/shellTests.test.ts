@@ -45,6 +45,6 @@ test.runIf(hasBats)('the bats file of docs/guide/scripts.md passes', () => {
 
 test('the stand-in of docs/guide/scripts.md stops a broker', () => {
   const calls = "stand-ins/ssh kafka2 sudo systemctl stop kafka; kafka-lab assert 'broker 2 stopped'";
-  const answer = runWith({}, `kafka-lab init --seed 7 --quiet; ${blocksIn('sh')[3]}${calls}`);
+  const answer = runWith({}, `kafka-lab init --seed 7 --clock script --quiet; ${blocksIn('sh')[3]}${calls}`);
   expect(answer).toMatchObject({ stderr: '', exitCode: 0 });
 });

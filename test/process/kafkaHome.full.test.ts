@@ -20,7 +20,7 @@ function write(name, text) {
 
 test('the commands that init suggests work, and a tool finds its cluster from another folder', () => {
   const { stdout, stderr, exitCode } = sandbox.shell(
-    `set -e; kafka-lab init --kafka-home | grep '^  ' | bash
+    `set -e; kafka-lab init --clock manual --kafka-home | grep '^  ' | bash
     PATH="$PWD/bin:$PATH"; cd /; kafka-topics.sh --create --topic far ${server}`,
     { KAFKA_LAB_HOME: '', XDG_DATA_HOME: at('data') },
   );
@@ -30,7 +30,7 @@ test('the commands that init suggests work, and a tool finds its cluster from an
 
 test("Confluent's layout has the tools without .sh, and the settings in etc/kafka", () => {
   const { stdout, stderr } = sandbox.shell(
-    `set -e; kafka-lab init --kafka-home confluent | grep '^  ' | bash; bin/kafka-topics --create --topic a ${server}`,
+    `set -e; kafka-lab init --clock manual --kafka-home confluent | grep '^  ' | bash; bin/kafka-topics --create --topic a ${server}`,
   );
   expect(stdout, stderr).toContain('Created topic a.');
   expect(['etc/kafka/server.properties', 'config', 'bin/kafka-topics.sh'].map(at).map(existsSync)).toEqual([

@@ -9,7 +9,7 @@ import { Sandbox } from './sandbox';
 const kills = isLong ? 250 : 8;
 /** Checking the whole cluster takes longer than a kill, so it is done once for several kills. */
 const killsPerCheck = 5;
-const cluster = '--seed 1 --profile 3.9-zk';
+const cluster = '--seed 1 --clock script --profile 3.9-zk';
 const brokers = '--bootstrap-server localhost:9092,localhost:9093';
 
 let sandbox: Sandbox;

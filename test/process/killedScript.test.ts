@@ -6,7 +6,7 @@ afterAll(() => sandbox.remove());
 
 test('after kill -9 of its script, a broker is dead before the next command moves the clock', () => {
   const { stdout } = sandbox.shell(`
-    kafka-lab init --seed 1 --profile 3.9-zk --quiet
+    kafka-lab init --seed 1 --clock script --profile 3.9-zk --quiet
     kafka-lab broker config 1 > server.properties
     kafka-lab broker stop 1 > /dev/null
     kafka-server-start server.properties > log &

@@ -32,7 +32,7 @@ const topicsAndPartitionCounts = () =>
 
 describe.each(testedProfiles)('%s: very large numbers', (profile) => {
   test('of partitions are refused', () => {
-    run(`kafka-lab init --seed 1 --profile ${profile}`);
+    run(`kafka-lab init --seed 1 --clock script --profile ${profile}`);
     run(`kafka-topics ${server} --create --topic a --partitions 2 --replication-factor 3`);
     for (const count of [1_000_000, 2_147_483_647]) {
       run(`kafka-topics ${server} --create --topic b --partitions ${count}`, 1);
@@ -48,7 +48,7 @@ describe.each(testedProfiles)('%s: very large numbers', (profile) => {
   test('of default partitions are refused, also for internal topics', () => {
     const all = ['num.partitions', 'offsets.topic.num.partitions', 'transaction.state.log.num.partitions'];
     const configs = all.map((name) => `--broker-config ${name}=2147483647`).join(' ');
-    run(`kafka-lab init --seed 1 --profile ${profile} ${configs}`);
+    run(`kafka-lab init --seed 1 --clock script --profile ${profile} ${configs}`);
     run(`kafka-topics ${server} --create --topic a`, 1);
     run(`kafka-topics ${server} --create --topic b --partitions 1`);
     run(`kafka-console-consumer ${server} --topic b --timeout-ms 1000`);
@@ -62,7 +62,7 @@ describe.each(['2.8-zk', '4.3-kraft'])('%s: requests that would never end', (pro
   const getOffsets = `kafka-get-offsets ${profile === '2.8-zk' ? '--broker-list' : '--bootstrap-server'} ${broker}`;
 
   test('for too many records in kafka-producer-perf-test are refused', () => {
-    run(`kafka-lab init --seed 1 --profile ${profile}`);
+    run(`kafka-lab init --seed 1 --clock script --profile ${profile}`);
     run(`kafka-topics ${server} --create --topic a --partitions 1 --replication-factor 1`);
     const perf = (records: string, size: string, throughput: string, exitCode = 1) =>
       run(
@@ -88,7 +88,7 @@ describe.each(['2.8-zk', '4.3-kraft'])('%s: requests that would never end', (pro
   });
 
   test('with a line that never ends are refused', () => {
-    run(`kafka-lab init --seed 1 --profile ${profile}`);
+    run(`kafka-lab init --seed 1 --clock script --profile ${profile}`);
     run(`kafka-topics ${server} --create --topic a --partitions 1 --replication-factor 1`);
     const produce = `kafka-console-producer ${server} --topic a`;
     const endless = sandbox.shell(`(echo one; cat /dev/zero) 2> /dev/null | ${produce}`);
@@ -100,7 +100,7 @@ describe.each(['2.8-zk', '4.3-kraft'])('%s: requests that would never end', (pro
   });
 
   test('with expensive patterns are refused', () => {
-    run(`kafka-lab init --seed 1 --profile ${profile}`);
+    run(`kafka-lab init --seed 1 --clock script --profile ${profile}`);
     const name = 'a'.repeat(200);
     run(`kafka-topics ${server} --create --topic ${name} --partitions 1 --replication-factor 1`);
     // A pattern tries all its ways only for a name that almost matches.
@@ -125,13 +125,13 @@ describe.each(['2.8-zk', '4.3-kraft'])('%s: requests that would never end', (pro
 });
 
 test.each(testedProfiles)('%s: a cluster can have a thousand brokers', (profile) => {
-  run(`kafka-lab init --seed 1 --brokers 1000 --profile ${profile}`);
+  run(`kafka-lab init --seed 1 --clock script --brokers 1000 --profile ${profile}`);
   run(`kafka-topics ${server} --create --topic a --partitions 1 --replication-factor 1000`);
   run('kafka-lab verify');
 });
 
 test('an input or a file that never ends causes an error', () => {
-  sandbox.run('kafka-lab init --seed 1 --profile 3.9-zk');
+  sandbox.run('kafka-lab init --seed 1 --clock script --profile 3.9-zk');
   // ZooKeeper's shell reads line by line, so the endless line fills its heap.
   expect(sandbox.shell('zookeeper-shell localhost:2181 < /dev/zero')).toMatchObject({
     stderr: expect.stringContaining('java.lang.OutOfMemoryError'),

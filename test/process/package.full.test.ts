@@ -117,7 +117,7 @@ test('the result of npm pack works after installation into an empty folder', () 
   const home = join(sandbox.folder, 'home of "it\'s" own');
   const answer = sandbox.shell(
     `cd '${folder}' && eval "$(node_modules/.bin/kafka-lab env)" && cd / && ` +
-      'kafka-lab init --seed 1 && kafka-topics.sh ' +
+      'kafka-lab init --seed 1 --clock script && kafka-topics.sh ' +
       '--bootstrap-server localhost:9092 --create --topic orders --replication-factor 3 && kafka-topics ' +
       '--bootstrap-server localhost:9092 --list && type -p kafka-topics',
     { KAFKA_LAB_HOME: home },

@@ -10,7 +10,7 @@ afterEach(() => sandbox.remove());
 /** Runs the script after a first start. `round NAME` formats, starts, creates a topic, lists the topics and stops. */
 function afterFirstRound(script: string, { dir = '$PWD/data', before = '' } = {}): string {
   const { stdout, stderr, exitCode } = sandbox.shell(
-    `set -e; mkdir home; cd home; kafka-lab init --kafka-home --quiet; ${before}
+    `set -e; mkdir home; cd home; kafka-lab init --clock manual --kafka-home --quiet; ${before}
     echo "log.dirs=${dir}" >> config/server.properties
     round() {
       kafka-storage format --standalone -g -t MkU3OEVBNTcwNTJENDM2Qg -c config/server.properties > /dev/null

@@ -137,7 +137,7 @@ const kraft: readonly Step[] = [
   'kafka-lab tour',
   'kafka-lab learn',
   'kafka-lab reset --yes',
-  'kafka-lab init --force --seed 1',
+  'kafka-lab init --force --seed 1 --clock script',
   'kafka-lab destroy --yes',
 ];
 
@@ -191,7 +191,7 @@ export class MeasuredCluster {
     const { sandbox } = this;
     const size = `--partitions ${partitionsOfTopic} --replication-factor 3`;
     const creations = Array.from({ length: topics }, (_, topic) => `${kafkaTopics} --create --topic t${topic} ${size}`);
-    for (const command of [`kafka-lab init --seed 1 --profile ${profile}`, ...creations])
+    for (const command of [`kafka-lab init --seed 1 --clock script --profile ${profile}`, ...creations])
       requireSuccess(command, sandbox.shell(command));
     const partitions = [{ topic: 't1', partition: 0, replicas: [3, 1] }];
     writeFileSync(join(sandbox.folder, 'plan.json'), JSON.stringify({ version: 1, partitions }));

@@ -14,7 +14,7 @@ const canCompile =
 
 test.skipIf(!canCompile)('a cluster works on a file system without shared memory mapping and hard links', () => {
   const script = `set -e
-    kafka-lab init --seed 1
+    kafka-lab init --seed 1 --clock script
     kafka-lab reset --yes
     kafka-lab produce a one & first=$!
     kafka-lab produce b two

@@ -94,7 +94,7 @@ describe.runIf(hasScript)('kafka-lab shell (skipped where there is no script of 
   test('runs tools in all spellings, and the programs of bash', async () => {
     const terminal = new Terminal();
     expect(await terminal.prompt()).toContain('no cluster yet $ ');
-    expect(await terminal.type('kafka-lab init --seed 7')).toContain('00:00:00 3/3 brokers $ ');
+    expect(await terminal.type('kafka-lab init --seed 7 --clock script')).toContain('00:00:00 3/3 brokers $ ');
     const create = './kafka-topics.sh --bootstrap-server localhost:9092 --create --topic orders';
     expect(await terminal.type(create)).toContain('Created topic orders.');
     expect(await terminal.type('kafka-lab broker kill 1')).toContain('2/3 brokers $ ');
@@ -122,7 +122,7 @@ describe.runIf(hasScript)('kafka-lab shell (skipped where there is no script of 
   });
 
   test('a script on a terminal has the colours and the width that it has in bash', async () => {
-    sandbox.run('kafka-lab init --seed 7');
+    sandbox.run('kafka-lab init --seed 7 --clock script');
     const script = 'kafka-lab status; NO_COLOR=1 kafka-lab status; kafka-lab status | cat';
     writeFileSync(join(sandbox.folder, 'script.sh'), script);
     const show = (command: string) => sandbox.onTerminal(`stty cols 50; ${command}`, [], { PAGER: '' });
@@ -149,7 +149,7 @@ describe.runIf(hasScript)('kafka-lab shell (skipped where there is no script of 
   test('runs several pasted lines one after the other', async () => {
     const terminal = new Terminal();
     await terminal.prompt();
-    child!.stdin!.write('kafka-lab init --seed 7\rkafka-lab broker kill 1\rkafka-lab broker st');
+    child!.stdin!.write('kafka-lab init --seed 7 --clock script\rkafka-lab broker kill 1\rkafka-lab broker st');
     await terminal.shows('2/3 brokers $ kafka-lab broker st');
     expect(await terminal.type('art 1')).toContain('3/3 brokers $ ');
   });
@@ -166,7 +166,7 @@ describe.runIf(hasScript)('kafka-lab shell (skipped where there is no script of 
   test('does not block another process that replaces the cluster', async () => {
     const terminal = new Terminal('xterm');
     await terminal.prompt();
-    await terminal.type('kafka-lab init --seed 7');
+    await terminal.type('kafka-lab init --seed 7 --clock script');
     await terminal.type('kafka-lab broker kill 1');
     child!.stdin!.write('kafka-lab broker start \t');
     await terminal.shows('kafka-lab broker start 1');
@@ -177,7 +177,7 @@ describe.runIf(hasScript)('kafka-lab shell (skipped where there is no script of 
   test('Ctrl-C in one producer does not end the next one', async () => {
     const terminal = new Terminal();
     await terminal.prompt();
-    await terminal.type('kafka-lab init --seed 7');
+    await terminal.type('kafka-lab init --seed 7 --clock script');
     for (const keys of [ctrlC, '\u0004']) {
       child!.stdin!.write('kafka-console-producer --bootstrap-server localhost:9092 --topic a\n');
       await terminal.shows('>');
@@ -190,7 +190,7 @@ describe.runIf(hasScript)('kafka-lab shell (skipped where there is no script of 
   test('survives Ctrl-C, which stops only the running command', async () => {
     const terminal = new Terminal();
     await terminal.prompt();
-    await terminal.type('kafka-lab init --seed 7');
+    await terminal.type('kafka-lab init --seed 7 --clock script');
     // The terminal also shows the typed line. Because of the quotes, only the command's output contains "begun".
     // One process prints and sleeps, because Ctrl-C between two commands would reach neither.
     child!.stdin!.write('sh -c "echo be\'gun\'; exec sleep 100"\n');

@@ -33,6 +33,7 @@ test.skipIf(whyNoNamespace())('a fresh start works beside serve', () => {
       until (: < /dev/tcp/127.0.0.1/9092) 2> /dev/null; do kill -0 $!; sleep 0.1; done
       kafka-topics ${server} --create --topic pay
       kafka-server-stop
+      while (: < /dev/tcp/127.0.0.1/9092) 2> /dev/null; do sleep 0.1; done
     done`;
   expect(outputOf(`unshare -rn bash -c ${shellQuote(script)}`)).toBe(
     'kafka-lab serve\nCreated topic pay.\nCreated topic pay.\n',
@@ -59,7 +60,7 @@ test('kill -STOP freezes a broker in the foreground from that moment until kill 
 });
 
 test('signals reach a ZooKeeper in the foreground, and an open shell loses it and finds it again', () => {
-  const output = outputOf(`set -e; kafka-lab init --kafka-home --profile 2.8-zk --seed 7 --quiet
+  const output = outputOf(`set -e; kafka-lab init --kafka-home --profile 2.8-zk --seed 7 --clock manual --quiet
     trap 'kill -9 $zk 2> /dev/null || true' EXIT
     start() {
       bin/zookeeper-server-start.sh config/zookeeper.properties > zk.log & zk=$!
@@ -91,7 +92,7 @@ test.skipIf(!hasScript)(
     const stop = 'bin/kafka-server-stop.sh; bin/zookeeper-server-stop.sh';
     const create = `kafka-topics ${server} --create --topic pay`;
     const typed = (line: string) => sandbox.onTerminal(line, [], { KAFKA_LAB_HOME: '', XDG_DATA_HOME: sandbox.folder });
-    outputOf(`kafka-lab init --kafka-home --profile 3.9-zk; ${start}; ${create}`);
+    outputOf(`kafka-lab init --clock manual --kafka-home --profile 3.9-zk; ${start}; ${create}`);
     expect(await typed(create)).not.toContain('lose-disk');
     const command = /kafka-lab fault lose-disk .*/.exec(await typed(`${stop}; ${start}; ${create}`))?.[0];
     expect(outputOf(`${stop}; ${command}; ${start}; ${create}`)).toBe('Created topic pay.\n');

@@ -21,7 +21,9 @@ const setupCommands = [
 beforeAll(() => {
   for (const [mode, sandbox] of Object.entries(sandboxes)) {
     const profile = mode === 'kraft' ? '4.3-kraft' : '2.8-zk';
-    const answer = sandbox.shell([`set -e; kafka-lab init --seed 7 --profile ${profile}`, ...setupCommands].join('\n'));
+    const answer = sandbox.shell(
+      [`set -e; kafka-lab init --seed 7 --clock script --profile ${profile}`, ...setupCommands].join('\n'),
+    );
     expect(answer.exitCode, answer.stderr).toBe(0);
   }
 });
@@ -121,7 +123,7 @@ describe.each(Object.keys(trueChecks) as Mode[])('checks in %s', (mode) => {
 test('an event of the topic orders-old does not count for orders', () => {
   const sandbox = new Sandbox();
   const create = `kafka-topics --bootstrap-server ${server} --create --replica-assignment`;
-  const { stdout, exitCode } = sandbox.shell(`kafka-lab init --seed 7
+  const { stdout, exitCode } = sandbox.shell(`kafka-lab init --seed 7 --clock script
     ${create} 1:2 --topic orders
     ${create} 3:1 --topic orders-old
     kafka-lab broker stop 3
@@ -155,7 +157,7 @@ describe('a failed check prints the actual value, the expected one, and the reas
     [
       'controller 102',
       'the active controller is 101, but should be 102',
-      ['node 101 became the controller after the command kafka-lab init --seed 7 --profile 4.3-kraft'],
+      ['node 101 became the controller after the command kafka-lab init --seed 7 --clock script --profile 4.3-kraft'],
     ],
     ['payments-0 leader 1', 'there is no topic payments', []],
     ['orders-7 leader 1', 'there is no partition orders-7', ['topic orders has 2 partitions']],
@@ -233,7 +235,7 @@ describe('a name that the cluster has never had', () => {
   test('a deleted topic and a removed broker are known', () => {
     const sandbox = new Sandbox();
     const topics = 'kafka-topics --bootstrap-server localhost:9092 --topic old-1';
-    const { exitCode, stdout } = sandbox.shell(`set -e; kafka-lab init --seed 7 --brokers 4
+    const { exitCode, stdout } = sandbox.shell(`set -e; kafka-lab init --seed 7 --clock script --brokers 4
       kafka-lab broker remove 4
       ${topics} --create --partitions 2; ${topics} --delete; kafka-lab settle; kafka-lab compact
       kafka-lab assert 'happened outage of old-1 none' 'happened outage of old-1-1 none' 'brokers alive without 4'`);

@@ -61,7 +61,7 @@ describe('for cmd and PowerShell', () => {
   });
 
   test('help, status and the tour have no comment and no backslash behind a command', async () => {
-    await run('kafka-lab init');
+    await run('kafka-lab init --clock manual');
     for (const line of ['kafka-lab help --all', 'kafka-lab status', 'kafka-lab tour']) {
       const text = await run(line);
       expect(text).toMatch(/kafka-topics --bootstrap-server \S+ --create/);
@@ -87,7 +87,7 @@ describe('for cmd and PowerShell', () => {
 
 describe('a byte order mark', () => {
   const server = '--bootstrap-server localhost:9092';
-  beforeEach(async () => void (await run('kafka-lab init')));
+  beforeEach(async () => void (await run('kafka-lab init --clock manual')));
 
   test.each([
     ['UTF-16', utf16('{}'), /^kafka-lab: a\.json is UTF-16.*\n/],

@@ -23,7 +23,7 @@ describe.each([
   ['kafka-lab shell', (script) => `echo '${script}' | kafka-lab shell`],
 ])('under %s', (_, lineOf) => {
   const run = ({ sandbox }, script) =>
-    sandbox.shell(`kafka-lab init --seed 7 --quiet; PATH="$PWD/mocks:$PATH"; ${lineOf(script)}`);
+    sandbox.shell(`kafka-lab init --seed 7 --clock script --quiet; PATH="$PWD/mocks:$PATH"; ${lineOf(script)}`);
 
   test('a script reaches no program for real servers', () => {
     const computer = computerWithMocks();

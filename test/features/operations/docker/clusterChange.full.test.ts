@@ -7,7 +7,7 @@ import { server, User } from '../../course/share/user';
 
 type Services = Record<string, object>;
 
-const init = 'kafka-lab init --seed 7 --quiet --compose compose.yml';
+const init = 'kafka-lab init --seed 7 --clock script --quiet --compose compose.yml';
 const up = 'docker compose up -d';
 const zk = { image: 'confluentinc/cp-zookeeper:7.9.0', environment: { ZOOKEEPER_CLIENT_PORT: 2181 } };
 
@@ -196,7 +196,10 @@ describe('ZooKeeper with the tag latest', () => {
 
 test('a migration waits until a hand-made /migration is deleted', async () => {
   const user = new User();
-  await user.ok('kafka-lab init --seed 7 --profile 3.9-zk', 'zookeeper-shell localhost:2181 create /migration {}');
+  await user.ok(
+    'kafka-lab init --seed 7 --clock script --profile 3.9-zk',
+    'zookeeper-shell localhost:2181 create /migration {}',
+  );
   const { exitCode, stderr } = await user.run('kafka-lab migrate next');
   expect(exitCode).toBe(1);
   expect(await user.ok(/zookeeper-shell.*/.exec(stderr)![0], 'kafka-lab migrate next')).toContain(

@@ -12,7 +12,7 @@ import { composeFile } from './composeFile';
 
 // Fakes stand for the computer's docker and sudo. They are first on the PATH, so no test can reach the real ones.
 
-const init = 'kafka-lab init --compose compose.yaml --seed 1 --quiet --force';
+const init = 'kafka-lab init --compose compose.yaml --seed 1 --clock script --quiet --force';
 const withFakes = 'PATH="$PWD/fakes:$PATH"';
 let sandbox: Sandbox;
 
@@ -37,8 +37,9 @@ function realCalls(): string[] {
   return existsSync(path) ? readFileSync(path, 'utf8').trimEnd().split('\n') : [];
 }
 
-test('the names are real until the shell has simulated them, and never afterwards', () => {
+test('the allowed names are real until the shell has simulated them, and never afterwards', () => {
   const { stdout } = runScript(
+    'docker refused 2> /dev/null; echo $?; export KAFKA_LAB_ALLOW="$KAFKA_LAB_ALLOW docker"',
     'docker without-cluster; echo $?',
     'kafka-lab init --quiet; sudo -E docker "other cluster"',
     init,
@@ -48,7 +49,7 @@ test('the names are real until the shell has simulated them, and never afterward
     'sudo docker ps & wait $!; echo $?',
     'echo "env docker-compose down" | kafka-lab shell; echo $?',
   );
-  expect(stdout).toBe('7\nkafka-2\n127\n127\n127\n');
+  expect(stdout).toBe('1\n7\nkafka-2\n127\n127\n127\n');
   expect(realCalls()).toEqual(['docker without-cluster', 'sudo -E docker other cluster']);
 });
 

@@ -82,7 +82,7 @@ test.each([
 ])('a copy of a running cluster of %s prints the same, also after a broker dies in both', async (profile, options) => {
   save('plan.json', '{"version":1,"partitions":[{"topic":"move","partition":0,"replicas":[1,5]}]}');
   for (const command of [
-    `kafka-lab init --seed 7 --profile ${profile} --brokers 5 --broker-config broker.rack=r{id}${options}`,
+    `kafka-lab init --seed 7 --clock script --profile ${profile} --brokers 5 --broker-config broker.rack=r{id}${options}`,
     `${create} orders --replica-assignment 1:2:3,2:5:1,3:1:2 --config min.insync.replicas=3`,
     `${create} move --replica-assignment 1:2,2:1`,
     'kafka-lab produce orders a b c --partition 0',
@@ -100,7 +100,7 @@ test.each([
   ])
     runOn('home', command);
   const { port, stop } = await serve();
-  const initOutput = runOn('copy', `kafka-lab init --seed 3 --like localhost:${port}`);
+  const initOutput = runOn('copy', `kafka-lab init --seed 3 --clock script --like localhost:${port}`);
   expect(initOutput).toContain('These brokers are dead, as in the original: 5\n');
   expect(initOutput).not.toMatch(/Not copied|another release/);
   const requests = [...(await stop()).matchAll(/ kafka-lab (\w+) v\d/g)].map(([, name]) => name!);
@@ -116,7 +116,7 @@ test.each([
 });
 
 test('copying changes nothing, and an anonymous copy keeps quorum and features, but no original names', async () => {
-  runOn('home', 'kafka-lab init --seed 7 --broker-config log.dirs=/private-disk/{id}');
+  runOn('home', 'kafka-lab init --seed 7 --clock script --broker-config log.dirs=/private-disk/{id}');
   runOn('home', `${create} private-topic`);
   runOn('home', 'kafka-lab produce private-topic private-record');
   runOn('home', `kafka-features ${server} disable --feature share.version`);
@@ -124,7 +124,7 @@ test('copying changes nothing, and an anonymous copy keeps quorum and features, 
   runOn('home', 'kafka-lab clock advance 30s');
   const history = runOn('home', 'kafka-lab events --format json');
   const { port } = await serve();
-  const initOutput = runOn('copy', `kafka-lab init --seed 3 --anonymous --like 127.0.0.1:${port}`);
+  const initOutput = runOn('copy', `kafka-lab init --seed 3 --clock script --anonymous --like 127.0.0.1:${port}`);
   expect(initOutput).toContain('These brokers are dead, as in the original: 101\n');
   expect(runOn('home', 'kafka-lab events --format json')).toBe(history);
   expect(runOn('home', `kafka-topics ${server} --list`)).toBe('private-topic\n');
@@ -224,7 +224,7 @@ test('a running move between directories takes room, and the disks of one host m
 });
 
 test('a request that the broker does not offer is not sent, and the rest is read', async () => {
-  runOn('home', 'kafka-lab init --seed 7 --brokers 1');
+  runOn('home', 'kafka-lab init --seed 7 --clock script --brokers 1');
   const { port, stop } = await serve();
   const cluster = emptySavedCluster();
   cluster.brokers.set(1, { dynamicConfigs: new Map() });
@@ -253,7 +253,7 @@ describe('client.properties', () => {
   }
 
   test.runIf(hasOpenSsl3)('opens TLS with each kind of store, and names the setting that is wrong', async () => {
-    runOn('home', 'kafka-lab init --seed 7 --brokers 1');
+    runOn('home', 'kafka-lab init --seed 7 --clock script --brokers 1');
     runOn('home', `${create} orders`);
     const hasKeytool = false;
     const stores = makeStores(sandbox.folder, hasKeytool);
@@ -279,7 +279,7 @@ describe('client.properties', () => {
   });
 
   test.runIf(hasOpenSsl3)('offers the second key of a store if the broker refuses the first one', async () => {
-    runOn('home', 'kafka-lab init --seed 7 --brokers 1');
+    runOn('home', 'kafka-lab init --seed 7 --clock script --brokers 1');
     runOn('home', `${create} orders`);
     const lines = makeStores(sandbox.folder, /* hasKeytool */ false)['PEM in the settings']!;
     const other =
@@ -295,7 +295,7 @@ describe('client.properties', () => {
   });
 
   test('sends a request again after a lost connection, unless retries is 0', async () => {
-    runOn('home', 'kafka-lab init --seed 7 --brokers 1');
+    runOn('home', 'kafka-lab init --seed 7 --clock script --brokers 1');
     runOn('home', `${create} orders`);
     const { port } = await serve();
     const dropped = new Set<number>();

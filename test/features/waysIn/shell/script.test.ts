@@ -15,7 +15,7 @@ test('kafka-lab shell runs the commands of a file in one process, and returns th
     join(sandbox.folder, 'commands.txt'),
     [
       '# a topic and a record',
-      'kafka-lab init --seed 7 --quiet',
+      'kafka-lab init --seed 7 --clock script --quiet',
       `kafka-topics.sh ${servers} \\`,
       '  --create --topic orders',
       `echo paid | kafka-console-producer ${servers} --topic orders`,
@@ -34,7 +34,7 @@ test('kafka-lab shell runs the commands of a file in one process, and returns th
 
 test('the console producer stores invalid UTF-8 like Java, and properties files are ISO-8859-1', () => {
   const { stdout, stderr } = sandbox.shell(
-    `kafka-lab init --seed 7 --quiet; kafka-topics ${servers} --create --topic orders
+    `kafka-lab init --seed 7 --clock script --quiet; kafka-topics ${servers} --create --topic orders
 printf 'caf\\xe9\\n' | kafka-console-producer ${servers} --topic orders
 kafka-console-consumer ${servers} --topic orders --from-beginning --max-messages 1 2>/dev/null
 printf 'caf\\xe9=1\\n' > odd.properties
@@ -46,7 +46,7 @@ kafka-configs ${servers} --alter --entity-type topics --entity-name orders --add
 
 test('a watch on /controller reports the deletion, although a new controller follows at once', () => {
   const { stdout } = sandbox.shell(
-    `kafka-lab init --seed 7 --quiet --profile 3.9-zk
+    `kafka-lab init --seed 7 --clock script --quiet --profile 3.9-zk
 printf 'get -w /controller\\ndelete /controller\\n' | zookeeper-shell localhost:2181`,
   );
   expect(stdout).toContain('WatchedEvent state:SyncConnected type:NodeDeleted path:/controller');
@@ -54,7 +54,7 @@ printf 'get -w /controller\\ndelete /controller\\n' | zookeeper-shell localhost:
 
 test('a script that feeds zookeeper-shell sees the event of a watch while it waits', () => {
   const { stdout } = sandbox.shell(
-    `kafka-lab init --seed 7 --quiet --force --profile 2.8-zk
+    `kafka-lab init --seed 7 --clock script --quiet --force --profile 2.8-zk
 waitFor() { for _ in $(seq 300); do grep -qs "$1" out && break; sleep 0.1; done; }
 (echo 'get -w /controller'; waitFor brokerid; kafka-lab broker stop 1; waitFor Node) |
   zookeeper-shell localhost:2181 > out
@@ -65,7 +65,7 @@ cat out`,
 
 test('a removed broker is not listed any more', () => {
   const { stdout, exitCode } = sandbox.shell(
-    "kafka-lab init --seed 7 --quiet --brokers 4; kafka-lab broker remove 4; kafka-lab assert 'broker 4 gone'",
+    "kafka-lab init --seed 7 --clock script --quiet --brokers 4; kafka-lab broker remove 4; kafka-lab assert 'broker 4 gone'",
   );
   expect({ stdout, exitCode }).toMatchObject({ exitCode: 0 });
 });

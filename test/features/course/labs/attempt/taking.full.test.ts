@@ -91,7 +91,7 @@ describe('an exported lab', () => {
     const here = [jsonOf('kafka-lab lab status'), sandbox.run(describeOrders).stdout];
     const elsewhere = { KAFKA_LAB_HOME: join(sandbox.folder, 'elsewhere') };
     const there = (command: string) => sandbox.shell(command, elsewhere);
-    const own = there('kafka-lab init --seed 3 >own && kafka-lab status').stdout;
+    const own = there('kafka-lab init --seed 3 --clock script >own && kafka-lab status').stdout;
     expect(there('kafka-lab import half.klab')).toMatchObject({ exitCode: 0, stderr: '' });
     expect([JSON.parse(there('kafka-lab lab status --format json').stdout).data, there(describeOrders).stdout]).toEqual(
       here,
