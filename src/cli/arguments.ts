@@ -23,6 +23,11 @@ export function wholeNumber(min: number, max = Number.MAX_SAFE_INTEGER): (text: 
 }
 
 /** Parses a port, or a number that is added to ports. */
+export function seedNumber(text: string): bigint {
+  if (!/^\d{1,18}$/.test(text)) throw invalidValue(['Write a whole number.']);
+  return BigInt(text);
+}
+
 export const portNumber = wholeNumber(0, 65_535);
 
 export function nodeId(text: string): number {

@@ -3,15 +3,14 @@ import { assertChecks } from '../features/common/checks/assert';
 import type { CliContext } from '../features/common/command/context';
 import type { FormatOption } from '../features/common/command/printing/output';
 import { formatOption } from './arguments';
-import { commandSection, example } from './help';
+import { example } from './help';
 
 const commonChecks = [
-  "'cluster healthy'                 'orders-0 leader 2'",
-  "'no under-replicated partitions'  'orders-0 isr at least 2'",
-  "'no offline partitions'           'orders-0 online'",
-  "'leaders preferred'               'broker 1 stopped'",
-  "'no record lost'                  'records orders count 10'",
-  "'no record deleted'               'group billing lag 0'",
+  "kafka-lab assert 'cluster healthy' 'leaders preferred'",
+  "kafka-lab assert 'no under-replicated partitions' 'no offline partitions'",
+  "kafka-lab assert 'no record lost' 'no record deleted'",
+  "kafka-lab assert 'orders-0 leader 1' 'orders-0 isr at least 2'",
+  "kafka-lab assert 'orders-0 online' 'broker 1 running' 'topic orders exists'",
 ];
 
 /**
@@ -24,7 +23,6 @@ export function addAssertCommand(program: Command, context: CliContext): void {
     .argument('<check...>', 'what must be true, each check in quotes')
     .description('check the cluster: exit with 0 if all checks pass, else with 1 and the reason')
     .addOption(formatOption())
-    .addHelpText('after', commandSection('Common checks:', commonChecks))
-    .addHelpText('after', example("kafka-lab assert 'orders-0 leader 1' 'orders-0 isr 1,2,3' 'cluster healthy'"))
+    .addHelpText('after', example(...commonChecks))
     .action((texts: readonly string[], options: FormatOption) => assertChecks(context, texts, options));
 }

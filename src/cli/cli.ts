@@ -60,6 +60,7 @@ import { addShellCommand } from './shell';
 import { addSnapshotCommand } from './snapshot';
 import { addStatusCommand } from './status';
 import { subcommand } from './suggestions';
+import { addTestCommand } from './test';
 import { addTimelineCommand } from './timeline';
 import { addToleranceCommand } from './tolerance';
 import { addTourCommand } from './tour';
@@ -131,6 +132,9 @@ const commandGroups: Readonly<Record<string, Readonly<Record<string, () => AddCo
     tolerance: () => addToleranceCommand,
     metadata: () => addMetadataCommand,
     verify: () => addVerifyCommand,
+  },
+  'Scripts:': {
+    test: () => addTestCommand,
     assert: () => addAssertCommand,
   },
 };

@@ -4,13 +4,15 @@ import { defaultProfileId, profiles } from '../base/profiles/profiles';
 import { printNoticeForNodes } from '../features/advice/explain/hints/notices';
 import type { CliContext } from '../features/common/command/context';
 import { showsHints } from '../features/common/command/hints/hint';
+import { testChoices } from '../features/common/command/scripts/testedScript';
 import { printClockHint } from '../features/common/commandsOnPath/clockEnv';
+import { notingChangedRelease } from '../features/operations/setup/changedRelease';
 import { type InitOptions, initCluster } from '../features/operations/setup/init';
 import { maxBrokers, maxControllers } from '../sim/cluster/newNodes';
 import { isHostName } from '../sim/model/hostNames';
 import { maxNodeId } from '../sim/model/nodeIds';
 import { clockModes } from '../sim/model/time';
-import { invalidValue, keyValue, wholeNumber } from './arguments';
+import { invalidValue, keyValue, seedNumber, wholeNumber } from './arguments';
 import { example } from './help';
 
 /** `kafka-lab init`: makes the cluster's file. */
@@ -114,11 +116,15 @@ export function addInitCommand(program: Command, context: CliContext): void {
       ),
     )
     .action(async (options: InitOptions, command: Command) => {
-      await initCluster(context, {
-        ...options,
-        ...(options.kafkaHome && { empty: true }),
-        isProfileGuessed: command.getOptionValueSource('profile') === 'default',
-      });
+      const ofTest = testChoices();
+      const init = () =>
+        initCluster(context, {
+          ...options,
+          ...ofTest,
+          ...(options.kafkaHome && { empty: true }),
+          isProfileGuessed: command.getOptionValueSource('profile') === 'default' && !ofTest.profile,
+        });
+      await (options.force && !options.quiet ? notingChangedRelease(context, init) : init());
       if (options.brokerConfig || options.compose) printNoticeForNodes(context);
       if (options.clock === 'script' && !options.quiet) printClockHint(context);
       const hasChosenBrokers = !(options.empty || options.kafkaHome || options.from || options.like || options.compose);
@@ -159,9 +165,4 @@ function hostNames(text: string, earlier: readonly string[] = []): readonly stri
   const names = text.toLowerCase().split(',');
   if (!names.every(isHostName)) throw invalidValue(['Write a name such as node1, without a port.']);
   return [...earlier, ...names];
-}
-
-function seedNumber(text: string): bigint {
-  if (!/^\d{1,18}$/.test(text)) throw invalidValue(['Write a whole number.']);
-  return BigInt(text);
 }

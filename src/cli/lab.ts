@@ -35,8 +35,13 @@ export function addLabCommand(program: Command, context: CliContext): void {
     .purpose('reads')
     .argument('<name>', 'id of the lab and name of its file: lowercase letters, digits and -')
     .description('for authors: create a small example lab that you can edit')
-    .addHelpText('after', example('kafka-lab lab new my-lab'))
-    .action(async (name: string) => (await import('../features/course/labs/commands/new')).createLab(context, name));
+    .option('--from <script>', "take a script's commands, output and checks; each comment begins a step")
+    .addHelpText('after', example('kafka-lab lab new my-lab', 'kafka-lab lab new crash --from crash.sh'))
+    .action(async (name: string, { from }: { readonly from?: string }) =>
+      from === undefined
+        ? (await import('../features/course/labs/commands/new')).createLab(context, name)
+        : (await import('../features/waysIn/scripts/labFromScript')).createLabFromScript(context, name, from),
+    );
   lab
     .command('lint')
     .purpose('reads')

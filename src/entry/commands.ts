@@ -233,7 +233,7 @@ async function runNamedCommand(name: string, argv: readonly string[], streams: S
         ? toolRunnerFor(streams)(name, argv, recorder.listeningTo(streams), (own) => cliContext(argv, own, words))
         : runCli(argv, streams, (pager) => cliContext(argv, streams, words, pager)),
     );
-    if (isTool || !['lab', 'learn'].includes(argv[0] ?? '')) noteRunInLab(words, exitCode);
+    if (isTool || !['lab', 'learn', 'test'].includes(argv[0] ?? '')) noteRunInLab(words, exitCode);
     return exitCode;
   } catch (error) {
     return reportFailure(error, streams, terminalTranslator(streams));

@@ -5,6 +5,7 @@ const benchmarks = {
   commands: { file: 'bench/bench.mjs', description: 'compares commands with minimal programs' },
   load: { file: 'bench/load.mjs', description: 'watches a writer with a live clock for ten minutes' },
   labs: { file: 'bench/labs.mjs', description: 'measures lab check, lab hint and the prompt of a lab' },
+  scripts: { file: 'bench/scripts.mjs', description: 'compares kafka-lab test with bash, and measures its memory' },
   failure: { file: 'bench/failure.mjs', description: 'measures the pause of a writer whose leader fails' },
   moves: { file: 'bench/moves.mjs', description: 'measures a jump of the clock while 1,000 partitions move' },
   producer: { file: 'bench/producer.ts', description: 'measures the load tool, also against a fetched Kafka' },

@@ -108,6 +108,11 @@ test("a trainer's terminal has no English of ours", async () => {
     kafka-lab rehearse stop 2
     kafka-lab undo
     kafka-lab export class.klab
+    kafka-lab export --script class.sh
+    kafka-lab test class.sh --update
+    kafka-lab test class.sh missing.sh
+    kafka-lab test class.sh --seeds 2
+    kafka-lab lab new class --from class.sh
     kafka-lab share
     kafka-lab lab start 1
     kafka-lab lab skip

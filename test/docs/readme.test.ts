@@ -28,7 +28,7 @@ test.each(['README.md', 'README.ko.md'])(
   (page) => {
     const [beforeTolerance] = read(page).match(/^.*?kafka-lab tolerance/s);
     expect(beforeTolerance).toMatch(
-      /npm start.*Leader: none.*1 lost.*none of these lost.*env --clock.*toMatchSnapshot.*kafka-lab learn.*--global/s,
+      /npm start.*Leader: none.*1 lost.*none of these lost.*lab test.*toMatchSnapshot.*kafka-lab learn.*--global/s,
     );
   },
 );

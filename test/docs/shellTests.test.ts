@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { newSandbox } from '../features/operations/clock/fourWays';
 import { hasBats } from '../machine';
 import type { Answer } from '../process/sandbox';
@@ -17,9 +18,27 @@ function runWith(files: Readonly<Record<string, string>>, line: string): Answer 
   return sandbox.shell(`hash kafka-lab; ${line}`, { TZ: 'America/Lima', TMPDIR: sandbox.folder });
 }
 
-test('the plain script of docs/guide/scripts.md sees the failover', () => {
-  const answer = runWith({ 'crash.sh': blocksIn('sh')[0]! }, 'kafka-lab shell crash.sh');
-  expect(answer).toEqual({ stdout: 'Created topic pay.\nBroker 2 has taken over.\n', stderr: '', exitCode: 0 });
+const [script, firstTest, variations, exporting, toLab, inOwnShell, standIn] = blocksIn('sh');
+const golden = blocksIn('text')[0]!;
+
+test('the script of docs/guide/scripts.md is a test with this golden file, and becomes a lab', () => {
+  const lines = `set -e\n{ ${firstTest}${variations}${toLab}} > said.txt\ncat crash.golden`;
+  expect(runWith({ 'crash.sh': script! }, lines)).toEqual({ stdout: golden, stderr: '', exitCode: 0 });
+});
+
+test('the typed commands of docs/guide/scripts.md become a test', () => {
+  const answer = runWith({}, `set -e\n${exporting}`);
+  expect(answer).toEqual({ stdout: expect.stringContaining('1 passed, 0 failed'), stderr: '', exitCode: 0 });
+});
+
+test('the workflow of docs/guide/scripts.md is YAML, and its tests pass', () => {
+  const steps: { run?: string }[] = parse(blocksIn('yaml')[0]!).jobs.test.steps;
+  const lines = steps.flatMap(({ run }) => (run?.startsWith('kafka-lab') ? [run] : []));
+  const answer = runWith(
+    { 'crash.sh': script! },
+    `set -e; mkdir labs; mv crash.sh labs; ${lines.join('; ')}; cat results.xml`,
+  );
+  expect(answer).toEqual({ stdout: expect.stringContaining('tests="1" failures="0"'), stderr: '', exitCode: 0 });
 });
 
 test('the lab of docs/guide/scripts.md passes lint', () => {
@@ -32,10 +51,8 @@ test.each(['scripts', 'testing', 'faq'])('the Korean guide %s has the same code'
   expect(codeIn(`${name}.ko.md`)).toEqual(codeIn(`${name}.md`));
 });
 
-test('the snapshot test of docs/guide/scripts.md passes', () => {
-  const [, script, line] = blocksIn('sh');
-  const files = { 'failover.sh': script!, 'failover.golden': blocksIn('text')[0]! };
-  expect(runWith(files, line!)).toEqual({ stdout: '', stderr: '', exitCode: 0 });
+test("the script of docs/guide/scripts.md prints the same in the user's own shell", () => {
+  expect(runWith({ 'crash.sh': script! }, inOwnShell!)).toEqual({ stdout: golden, stderr: '', exitCode: 0 });
 });
 
 test.runIf(hasBats)('the bats file of docs/guide/scripts.md passes', () => {
@@ -45,6 +62,6 @@ test.runIf(hasBats)('the bats file of docs/guide/scripts.md passes', () => {
 
 test('the stand-in of docs/guide/scripts.md stops a broker', () => {
   const calls = "stand-ins/ssh kafka2 sudo systemctl stop kafka; kafka-lab assert 'broker 2 stopped'";
-  const answer = runWith({}, `kafka-lab init --seed 7 --clock script --quiet; ${blocksIn('sh')[3]}${calls}`);
+  const answer = runWith({}, `kafka-lab init --clock manual --quiet; ${standIn}${calls}`);
   expect(answer).toMatchObject({ stderr: '', exitCode: 0 });
 });

@@ -122,18 +122,10 @@ describe('a cluster in a folder above', () => {
   const inSubfolder = (line: string) => sandbox.runIn('sub', line);
   const inParentFolder = (line: string) => sandbox.runIn('.', line);
 
-  test.each(['kafka-lab init --force', 'kafka-lab init --force --seed 1'])('is not replaced: %s', (command) => {
-    inParentFolder('kafka-lab init --seed 1 --brokers 4');
-    inParentFolder(`${create} kept`);
-    expectRefusal(inSubfolder(command), /parent folder.*\.kafka-lab\/cluster\.db.*leave out --force/);
-    expect(inParentFolder(list).stdout).toBe('kept\n');
-    expect(inSubfolder(list).stdout).toBe('kept\n');
-  });
-
-  test('stays if init makes another one below it', () => {
+  test.each(['kafka-lab init', 'kafka-lab init --force'])('stays if %s makes another one below it', (command) => {
     inParentFolder('kafka-lab init --seed 1');
     inParentFolder(`${create} kept`);
-    expect(inSubfolder('kafka-lab init').exitCode).toBe(0);
+    expect(inSubfolder(command).exitCode).toBe(0);
     expect(inSubfolder(list).stdout).not.toContain('kept');
     expect(inParentFolder(list).stdout).toBe('kept\n');
   });

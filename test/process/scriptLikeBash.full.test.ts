@@ -74,7 +74,13 @@ describe('kafka-lab shell script.sh', () => {
 
   test('converts Windows line ends', async () => {
     const answer = await run('echo typed | kafka-lab shell script.sh one two', script.replaceAll('\n', '\r\n'));
-    expect(answer).toMatchObject({ stdout: 'script one two typed\na\nb\n', ending: 3 });
+    expect(answer).toMatchObject({ stdout: 'script.sh one two typed\na\nb\n', ending: 3 });
+  });
+
+  test.each(['in/a.sh', '../work/in/a.sh', '"$PWD/in/a.sh"'])('lets a converted %s find its folder', async (path) => {
+    const text = '\ufeffcat "$(dirname "$0")/plan" "$(dirname "$BASH_SOURCE")/plan"\r\n';
+    const answer = await run(`mkdir -p in; cp script.sh in/a.sh; echo found > in/plan; kafka-lab shell ${path}`, text);
+    expect(answer).toMatchObject({ stdout: 'found\nfound\n', stderr: '', ending: 0 });
   });
 
   test('names a missing file', async () => {

@@ -22,6 +22,7 @@ export function mountedFiles({ files, paths }: Host, mounts: Mounts, release?: (
       }
     };
   const [reading, writing, making] = [at('read'), at('write'), at('make')];
+  const { borrowed } = mounts.layout;
   return {
     canRemoveOpenFiles: files.canRemoveOpenFiles,
     showsTrueModes: false,
@@ -39,13 +40,18 @@ export function mountedFiles({ files, paths }: Host, mounts: Mounts, release?: (
     open: (path, purpose, mode) =>
       (purpose === 'read' ? reading : writing)(path, (real) => files.open(real, purpose, mode)),
     copy: (from, to) => reading(from, (source) => writing(to, (target) => files.copy(source, target))),
-    rename: (from, to) => writing(from, (source) => writing(to, (target) => files.rename(source, target))),
+    rename: (from, to) =>
+      writing(from, (source) => {
+        borrowed?.fetchContent(source, /* isDeep */ true);
+        writing(to, (target) => files.rename(source, target));
+      }),
     placeNew: (from, to) => writing(from, (source) => writing(to, (target) => files.placeNew(source, target))),
     remove: (path) => writing(path, (real) => files.remove(real)),
     removeIfExists: (path) => writing(path, (real) => files.removeIfExists(real)),
     list: (folder, options) => {
       const names = reading(folder, (real) => {
         release?.(real);
+        borrowed?.fetchContent(real, /* isDeep */ options !== undefined);
         return files.list(real, options);
       });
       return names.map((name) => name.replaceAll(paths.sep, '/')).sort();
@@ -61,8 +67,16 @@ export function mountedFiles({ files, paths }: Host, mounts: Mounts, release?: (
         return path;
       }
     },
-    removeEmptyFolder: (path) => writing(path, (real) => files.removeEmptyFolder(real)),
-    removeTree: (path) => writing(path, (real) => files.removeTree(real)),
+    removeEmptyFolder: (path) =>
+      writing(path, (real) => {
+        borrowed?.fetchContent(real, /* isDeep */ false);
+        files.removeEmptyFolder(real);
+      }),
+    removeTree: (path) =>
+      writing(path, (real) => {
+        borrowed?.forget(real);
+        files.removeTree(real);
+      }),
     watch: (folder, onChange, onError) => reading(folder, (real) => files.watch(real, onChange, onError)),
     makeLink: (target, path) =>
       writing(path, (link) => {

@@ -1,6 +1,7 @@
 import type { Host } from '../host';
 import { posixPaths } from '../memory/posixPaths';
 import { systemError } from '../memory/systemError';
+import type { BorrowedFolder } from './borrowedFolder';
 import { packageData } from './reach';
 
 /** Where the files of a simulated computer really are. */
@@ -9,6 +10,8 @@ export interface Layout {
   readonly home: string;
   /** The real folders by the paths at which the scripts see them. One path is `/`. */
   readonly mounts: Readonly<Record<string, string>>;
+  /** It lies in one of the real folders. */
+  readonly borrowed?: BorrowedFolder | undefined;
 }
 
 interface Mount {
@@ -28,7 +31,7 @@ export class Mounts {
 
   constructor(
     private readonly outer: Host,
-    private readonly layout: Layout,
+    readonly layout: Layout,
   ) {
     // A started lab or drill stores the path of its file, so the package keeps its path if it can.
     this.packageFolder = outer.paths.sep === '/' ? outer.packageFolder : '/opt/kafka-lab';
@@ -53,7 +56,8 @@ export class Mounts {
     }
     const usersPath = noteRefusal && use !== 'make' ? this.usersPath(absolute, mount) : undefined;
     // A final slash keeps its error for a file.
-    return usersPath ?? paths.join(mount.real, absolute.slice(mount.shown.length), path.endsWith('/') ? '/' : '');
+    const real = paths.join(mount.real, absolute.slice(mount.shown.length), path.endsWith('/') ? '/' : '');
+    return usersPath ?? this.layout.borrowed?.fetch(real) ?? real;
   }
 
   /** Whether the path is a folder on the way to a mount. It need not exist. */

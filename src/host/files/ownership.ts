@@ -113,7 +113,7 @@ function trustHint(path: string): Message {
 }
 
 /** Why a cluster must not be used or created here (see requireTrusted); undefined if it is safe. */
-export function whyClusterUntrusted(cluster: string, home = dirname(cluster)): Message | undefined {
+function whyClusterUntrusted(cluster: string, home = dirname(cluster)): Message | undefined {
   const paths = [home];
   for (let folder = dirname(cluster); folder.length > home.length; folder = dirname(folder)) paths.push(folder);
   for (const file of new Set([cluster, resolveLink(cluster)]))

@@ -77,6 +77,7 @@ export async function runWords(context: Context, [name = '', ...args]: readonly 
     if (program) return await program(context, outsideArguments(context, name, args));
     const script = findScript(context.state, name);
     if (script === undefined) context.state.system.noteRefusal?.({ kind: 'program', name });
+    if (script === undefined) noteMissing(context, name);
     if (script === undefined && !hasFolder(context.state.system, name)) {
       // A script takes the failure of such a program for the end of a server, so that must be true by then.
       const { stoppingMs } = serverProbes.includes(name) ? clockOf(context) : {};
@@ -89,10 +90,19 @@ export async function runWords(context: Context, [name = '', ...args]: readonly 
     const isBrokenPipe = error instanceof Signalled && error.exitCode === brokenPipeExitCode;
     if (isBrokenPipe && !builtin && context.loopDepth === 0 && !context.isInFunction) return brokenPipeExitCode;
     if (!(error instanceof CommandError)) throw error;
+    if (!builtin && limitOfThisShell.test(error.message)) noteMissing(context, `${name} ${args[0] ?? ''}`.trim());
     if (command && !builtin) printError(context, `${ownName}: ${error.message}\n`);
     else complain(context, builtin ? `${ownName}: ${error.message}` : error.message);
     return error.exitCode;
   }
+}
+
+/** How the shell's programs refuse what the computer's programs may have. */
+const limitOfThisShell = /invalid option$|this shell/;
+
+/** A test goes on in a real bash, so it does not get a result from here. */
+function noteMissing({ session }: Context, what: string): void {
+  session.watcher?.noteMissing(what);
 }
 
 /** A program outside the shell knows no raw bytes, and cannot open the path that `>(...)` stands for. */

@@ -36,6 +36,30 @@ export interface ComputerPrograms {
   start(path: string, args: readonly string[], place: Place, shared: readonly boolean[]): StartedProgram;
 }
 
+/** A tool that has failed in a script. */
+export interface FailedTool {
+  readonly name: string;
+  readonly argv: readonly string[];
+  /** Such as "crash.sh: line 4". */
+  readonly place: string;
+}
+
+/** Follows a script that runs as a test. */
+export interface ScriptWatcher {
+  /** A tool has failed where `set -e` would end the script. */
+  noteFailure(tool: FailedTool): void;
+  /** A tool waits for something that no part of the script can do. The shell ends the tool after this call. */
+  noteEndlessWait(place: string): void;
+  /** The script needs a program, an option or a part of bash that this shell lacks. It ends after this call. */
+  noteMissing(what: string): void;
+}
+
+/** The tools that have failed in the running pipeline. They are reported only if the pipeline fails too. */
+export interface Failures {
+  readonly tools: FailedTool[];
+  readonly report: ScriptWatcher['noteFailure'];
+}
+
 /** What all subshells of a session share. */
 export interface Session {
   readonly tools: Pick<ShellTools, 'names' | 'run' | 'disks' | 'clock' | 'simulatesDocker'> & {
@@ -55,6 +79,7 @@ export interface Session {
   /** Ends the script, or the typed line, with all its subshells. No redirection hides the message, and no trap runs. */
   stop(message: string): void;
   isStopped: boolean;
+  readonly watcher: ScriptWatcher | undefined;
 }
 
 /** Lets a command such as `eval` or `xargs` run other commands. */
@@ -83,6 +108,8 @@ export interface Context {
   readonly scratchFiles: string[];
   /** The command is a condition, so `set -e` does not apply. */
   readonly isTested?: boolean;
+  /** Only in a script with a watcher, and not in a condition. */
+  readonly failures?: Failures | undefined;
   readonly isInFunction?: boolean;
   readonly isSourced?: boolean;
   readonly loopDepth: number;

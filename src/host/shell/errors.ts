@@ -46,7 +46,7 @@ export class WrongSyntax extends FatalError {
 
 /** A part of bash that this shell lacks. It ends the whole script, because any later result could be wrong. */
 export class Unsupported extends FatalError {
-  constructor(feature: string) {
+  constructor(readonly feature: string) {
     super(`${feature}: not supported by this shell`, usageExitCode);
   }
 }

@@ -58,7 +58,11 @@ async function runStatement(context: Context, { pipelines, operators }: Statemen
     const isTested =
       context.isTested || (pipeline.isNegated && state.options.has('errexit')) || index < pipelines.length - 1;
     const hadErrorTrap = state.traps.has('ERR');
-    state.exitCode = await runPipeline(isTested ? tested(context) : context, pipeline);
+    const failures =
+      isTested || pipeline.isNegated ? undefined : context.failures && { ...context.failures, tools: [] };
+    const watched = context.failures ? { ...context, failures } : context;
+    state.exitCode = await runPipeline(isTested ? tested(watched) : watched, pipeline);
+    if (failures && state.exitCode !== 0) failures.tools.forEach(failures.report);
     await handleSignals(context);
     const hasFailed = state.exitCode !== 0 && !isTested && !pipeline.isNegated;
     if (hasFailed && failsByItself(pipeline)) await reactToFailure(context, { hadErrorTrap });

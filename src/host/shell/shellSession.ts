@@ -5,7 +5,7 @@ import { signalExitCodes } from '../process/exitCodes';
 import type { Streams } from '../terminal/streams';
 import { type Channels, OwnInput, OwnOutput } from './channels';
 import { ownCommandNames } from './commandSearch';
-import type { Context, Session, StartProcess } from './context';
+import type { Context, ScriptWatcher, Session, StartProcess } from './context';
 import { Leave, usageExitCode } from './errors';
 import { interpreter } from './interpreter';
 import { exitCodeOfSignal, reportEndedJobs } from './jobs';
@@ -37,6 +37,8 @@ export interface SessionOptions {
   readonly isInteractive?: boolean;
   /** No wait takes real time, and jobs run in the same order on every computer. */
   readonly simulatesTime?: boolean;
+  /** With it, a script does not wait for the jobs that it leaves behind. */
+  readonly watcher?: ScriptWatcher | undefined;
 }
 
 /** `$$` in a shell that simulates time. Jobs get the following numbers in every shell. */
@@ -140,7 +142,7 @@ export class ShellSession {
     const { sleep } = currentCommand();
     beginScript(this.state, name);
     const exitCode = await this.runInTask(streams, sleep, (context) => runToEnd(context, () => runText(context, text)));
-    await this.scheduler.runRest(sleep);
+    await (this.options.watcher ? this.killJobs() : this.scheduler.runRest(sleep));
     return this.refusal ? usageExitCode : exitCode;
   }
 
@@ -179,7 +181,7 @@ export class ShellSession {
     const input = this.connect(streams);
     this.time.forgetClock();
     if (isFirstLine && this.time.isSimulated) state.startMs = this.time.elapsedMs(state);
-    const { tools, startProcess, programs, extraPrograms = new Map() } = this.options;
+    const { tools, startProcess, programs, extraPrograms = new Map(), watcher } = this.options;
     const caller = currentCommand();
     const stopScript = (message: string) => {
       if (session.isStopped) return;
@@ -202,6 +204,13 @@ export class ShellSession {
       own: input,
       stop: (message) => stopScript(state.isInteractive ? message : message + realBashAdvice),
       isStopped: false,
+      watcher: watcher && {
+        ...watcher,
+        noteMissing: (what) => {
+          watcher.noteMissing(what);
+          stopScript(what);
+        },
+      },
     };
     const shared = {
       state,
@@ -209,6 +218,7 @@ export class ShellSession {
       session,
       process: state.isInteractive ? caller : { ...caller, stopScript },
       runner: interpreter,
+      failures: watcher && { tools: [], report: watcher.noteFailure },
     };
     const main = scheduler.start((task) => action({ ...shared, task, scratchFiles: [], loopDepth: 0, callDepth: 0 }));
     return scheduler.runUntilEnd(main, sleep);

@@ -86,6 +86,7 @@ export async function handleSignals(context: Context): Promise<void> {
 export function exitCodeAfter(context: Context, error: unknown): number {
   if (error instanceof Leave || error instanceof Signalled) return error.exitCode;
   if (error instanceof LoopJump) return 0;
+  if (error instanceof Unsupported) context.session.watcher?.noteMissing(error.feature);
   if (error instanceof Unsupported) context.session.stop(errorText(context, error));
   else printError(context, `${errorText(context, error)}\n`);
   return error instanceof FatalError || error instanceof CommandError ? error.exitCode : 1;

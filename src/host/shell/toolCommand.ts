@@ -6,7 +6,7 @@ import { Output } from '../terminal/output';
 import { InputInterrupted, type Streams } from '../terminal/streams';
 import { type Channels, Collector, isOwnOutput, isTerminal, nullChannel, OwnInput, Pipe } from './channels';
 import { expireLimit, limitOfTool } from './clock';
-import { type Context, readAll } from './context';
+import { type Context, placeInScript, readAll } from './context';
 import { brokenPipeExitCode } from './errors';
 import { scratchFile } from './scratchFiles';
 import { shellPath, toolArgument } from './shellPaths';
@@ -64,7 +64,10 @@ export async function runToolInShell(context: Context, name: string, args: reado
   countTime(context);
   task.scheduler.timers.noteProgress();
   try {
-    return await runWithState(command, () => session.tools.run(call, streams));
+    const exitCode = await runWithState(command, () => session.tools.run(call, streams));
+    if (exitCode !== 0)
+      context.failures?.tools.push({ name, argv, place: placeInScript(context.state, context.state.line) });
+    return exitCode;
   } finally {
     task.isInTool = false;
     streams.output.flush();

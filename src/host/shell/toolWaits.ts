@@ -3,7 +3,7 @@ import type { CommandState, ScriptTurns, ScriptWaits } from '../interfaces/proce
 import { currentCommand } from '../process/commandState';
 import { interruptedExitCode } from '../process/exitCodes';
 import { clockOf, noteRealTime, rankOfSleep } from './clock';
-import type { Context } from './context';
+import { type Context, placeInScript } from './context';
 import type { Sleep } from './tasks';
 
 const forever = Number.POSITIVE_INFINITY;
@@ -57,7 +57,7 @@ function scriptTurns({ state, task }: Context): ScriptTurns {
 }
 
 /** A tool that waits for other commands ends as after Ctrl-C if nothing can wake it. */
-function untilOthersWork({ task }: Context, sleep: Sleep): Sleep {
+function untilOthersWork({ task, session, state }: Context, sleep: Sleep): Sleep {
   const { timers } = task.scheduler;
   let isAbandoned = false;
   return async (ms, shouldWake) => {
@@ -69,6 +69,7 @@ function untilOthersWork({ task }: Context, sleep: Sleep): Sleep {
       signal = await sleep(forever, () => timer.isOver || round !== timers.round || (shouldWake?.() ?? false));
     });
     isAbandoned = isOver;
+    if (isAbandoned && signal === undefined) session.watcher?.noteEndlessWait(placeInScript(state, state.line));
     return signal ?? (isAbandoned ? interruptedExitCode : undefined);
   };
 }

@@ -227,7 +227,6 @@ export const clusterHelpSentences = {
   'check the cluster: exit with 0 if all checks pass, else with 1 and the reason':
     '클러스터가 조건에 맞는지 검사합니다. 모두 맞으면 종료 코드 0, 아니면 이유와 함께 1',
   'what must be true, each check in quotes': '검사할 조건. 조건마다 따옴표로 묶습니다',
-  'Common checks:': '자주 쓰는 조건:',
   'the topics to write to': '레코드를 쓸 토픽',
   'write to each partition with acks=all while the clock moves, as in a busy cluster':
     '트래픽이 많은 클러스터처럼, 시계가 가는 동안 각 파티션에 acks=all로 씁니다',

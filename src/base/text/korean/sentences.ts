@@ -37,6 +37,7 @@ import { rehearsalSentences } from './rehearse';
 import { repairSentences } from './repair';
 import { replicationSentences } from './replication';
 import { reportSentences } from './report';
+import { scriptSentences } from './scripts';
 import { serverSentences } from './servers';
 import { shareSentences } from './share';
 import { siteSentences } from './site';
@@ -100,6 +101,7 @@ export const korean = {
   ...realClusterSentences,
   ...fileErrorSentences,
   ...repairSentences,
+  ...scriptSentences,
   ...serverSentences,
   ...accidentSentences,
   ...zooKeeperSentences,

@@ -78,7 +78,8 @@ async function testedLink(context: CliContext, link: ClusterLink): Promise<Teste
   return undefined;
 }
 
-function readCluster(session: ClusterSession): { readonly link: ClusterLink; readonly history: string } {
+/** The commands that have made a cluster, as a link that is not tested yet. @throws NoLinkPossible */
+export function readCluster(session: ClusterSession): { readonly link: ClusterLink; readonly history: string } {
   return session.read((view) => {
     const stretches = recordedStretches(session);
     // The test of the link would find this too, but only after the digests have read every record.
@@ -120,7 +121,8 @@ function recordedStretches({ view, store }: ClusterSession): readonly LinkStep[]
   return stretches;
 }
 
-function planOf(json: string): LinkPlan {
+/** @param json the row `made` of a cluster's `meta` */
+export function planOf(json: string): LinkPlan {
   const { copiesAtOnce, ...plan } = parseStoredPlan(json);
   return { ...plan, ...(copiesAtOnce && { copiesAtOnce }), profile: plan.profile.id, seed: String(plan.seed) };
 }
@@ -159,7 +161,7 @@ async function digestsOfLink(context: CliContext, fragment: string): Promise<Clu
 /** Records and znodes are the user's data, so they stay in a link even if they look like this. */
 const passwordInRecord = /(?:password|passphrase|secret)[\\"']*\s*[=:][\\"'\s]*(?![\\"'\s]|hidden)|PRIVATE KEY/i;
 
-function mayHavePassword(stretch: Stretch, _index: number, all: readonly Stretch[]): boolean {
+export function mayHavePassword(stretch: Stretch, _index: number, all: readonly Stretch[]): boolean {
   const words = stretch.words ?? all[stretch.of!]!.words!;
   const hasDataInWords = words[1] === 'produce' || isZooKeeperShell(words);
   // Other files are stored without their passwords.

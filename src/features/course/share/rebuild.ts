@@ -50,6 +50,17 @@ export function digestsOf(view: StoredCluster): ClusterDigests {
   };
 }
 
+/** The cluster time at the end of each step of a link. @throws TooMuchWork, ClusterFileError */
+export function stepEndTimes(context: CliContext, link: ClusterLink): Promise<readonly number[]> {
+  return inScratchFolder('link', async (folder) => {
+    const times: number[] = [];
+    await rebuildIn(folder, context, link, thisRelease, (world) =>
+      times.push(world.withSession(({ view }) => view.nowMs)),
+    );
+    return times;
+  });
+}
+
 /**
  * Runs a link's commands on a new cluster in a temporary folder. If the link names no release, this tries each one
  * until the result is the sender's.
@@ -63,21 +74,30 @@ export function withRebuiltCluster<T>(
   releases: readonly string[] = link.release === undefined ? unnamedReleases : [link.release],
 ): Promise<T> {
   return inScratchFolder('link', async (folder) => {
-    const { plan } = link;
-    const path = clusterFileIn(folder);
-    const copiesAtOnce = plan.copiesAtOnce || releaseHad(releases[0]!, 'copyingTakesNoTime');
-    createPlannedCluster(
-      path,
-      { ...plan, copiesAtOnce, profile: profiles[plan.profile], seed: BigInt(plan.seed) },
-      context.wallClock,
-    );
-    const world = new ReplayWorld(context, folder);
-    const replay = new Box(folder).run(() => runStretches(context, world, link, releases[0]!));
-    const digests = await replay.catch((error: unknown) => {
-      throw world.exceededLimit ? new TooMuchWork(world.exceededLimit) : error;
-    });
-    if (digests.check === link.check || releases.length === 1) return use(path, digests);
+    const digests = await rebuildIn(folder, context, link, releases[0]!);
+    if (digests.check === link.check || releases.length === 1) return use(clusterFileIn(folder), digests);
     return withRebuiltCluster(context, link, use, releases.slice(1));
+  });
+}
+
+function rebuildIn(
+  folder: string,
+  context: CliContext,
+  link: ClusterLink,
+  release: string,
+  afterStep?: (world: ReplayWorld) => void,
+): Promise<ClusterDigests> {
+  const { plan } = link;
+  const copiesAtOnce = plan.copiesAtOnce || releaseHad(release, 'copyingTakesNoTime');
+  createPlannedCluster(
+    clusterFileIn(folder),
+    { ...plan, copiesAtOnce, profile: profiles[plan.profile], seed: BigInt(plan.seed) },
+    context.wallClock,
+  );
+  const world = new ReplayWorld(context, folder);
+  const replay = new Box(folder).run(() => runStretches(context, world, link, release, afterStep));
+  return replay.catch((error: unknown) => {
+    throw world.exceededLimit ? new TooMuchWork(world.exceededLimit) : error;
   });
 }
 
@@ -86,6 +106,7 @@ async function runStretches(
   world: ReplayWorld,
   link: ClusterLink,
   linkRelease: string,
+  afterStep: ((world: ReplayWorld) => void) | undefined,
 ): Promise<ClusterDigests> {
   const commands = new Map<number, ReplayedCommand>();
   const lastStretchOf = new Map(link.steps.map(({ of }, index) => [of ?? index, index]));
@@ -109,6 +130,7 @@ async function runStretches(
       await (stretch.words ? command.start() : command.resume(stretch));
       if (lastStretchOf.get(id) === index && !link.running) command.kill();
       world.spend(1);
+      afterStep?.(world);
     }
     follow(linkRelease);
     world.moveLiveClockTo(link.endMs);

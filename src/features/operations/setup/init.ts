@@ -11,13 +11,14 @@ import { fillPlaceholders } from '../../../sim/cluster/newNodes';
 import { maxNodeId } from '../../../sim/model/nodeIds';
 import { createCluster, type NewCluster, requireUsablePath } from '../../../storage/files/createCluster';
 import { type ClockMode, simulatedStartMs } from '../../../storage/sessions/clock';
-import { newClusterPath, requireNoLabHere } from '../../common/command/arguments/clusterPath';
+import { requireNoLabHere } from '../../common/command/arguments/clusterPath';
 import { type CliContext, CliUsageError, causeOf } from '../../common/command/context';
 import { ShownCommands } from '../../common/command/hints/shownCommands';
 import { suggested, suggestedCommand } from '../../common/command/hints/suggestedCommand';
 import { suggestedServer } from '../../common/command/hints/suggestedServer';
 import { localized } from '../../common/command/language';
 import { printCode, printWrapped } from '../../common/command/printing/output';
+import { removeSpareCluster } from '../../common/command/scripts/testedScript';
 import { anonymize } from '../../otherClusters/copies/anonymous';
 import { planCopy, saveCopy } from '../../otherClusters/copies/copy';
 import { likelyProfile } from '../../otherClusters/copies/likelyProfile';
@@ -55,6 +56,7 @@ export interface InitOptions {
 
 /** `kafka-lab init` */
 export async function initCluster(context: CliContext, options: InitOptions): Promise<void> {
+  removeSpareCluster(context.ownPath);
   if (options.from !== undefined) return importCluster(context, ['init', '--from'], options.from, options);
   if (options.anonymous && !options.like)
     throw new CliUsageError(["option '{0}' needs '{1}'", '--anonymous', '--like']);
@@ -65,7 +67,7 @@ export async function initCluster(context: CliContext, options: InitOptions): Pr
   if (!options.force) requireNoLabHere(context);
   // Reading a big cluster takes a while, so check first that the copy can be saved.
   const forceCommand = suggestedCommand(['kafka-lab', ...context.argv, '--force']);
-  if (options.like) requireUsablePath(newClusterPath(context), options.force === true, forceCommand);
+  if (options.like) requireUsablePath(context.ownPath, options.force === true, forceCommand);
   const original = options.like && (await readOriginal(context, options.like, options.commandConfig));
   const toCopy = original && options.anonymous ? anonymize(original) : original;
   if (toCopy && options.isProfileGuessed) options.profile = likelyProfile(toCopy);
@@ -86,7 +88,7 @@ export async function initCluster(context: CliContext, options: InitOptions): Pr
     const warning: Phrase = ["The configuration '{0}' was supplied but isn't a known config.", name];
     context.err(localized(context, suggestion ? ['{0} Did you mean {1}?', warning, suggestion] : warning));
   }
-  const path = newClusterPath(context);
+  const path = context.ownPath;
   const hasFlags = context.argv.length > 1;
   requireUsablePath(path, options.force === true, forceCommand);
   if (options.compose !== undefined) {

@@ -5,11 +5,12 @@ import { absolutePath } from '../../../host/process/commandState';
 import { privateDataOf, restoreCluster, saveCluster } from '../../../storage/files/savedClusters';
 import { importedSnapshotName, saveSnapshot } from '../../../storage/files/snapshots';
 import { isClusterFile, pathExists, requireCluster } from '../../../storage/store/clusterFile';
-import { newClusterPath, requireNoLabHere } from '../../common/command/arguments/clusterPath';
+import { requireNoLabHere } from '../../common/command/arguments/clusterPath';
 import { renewMarkers } from '../../common/command/cluster/markedDirs';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { suggestedCommand } from '../../common/command/hints/suggestedCommand';
 import { printWrapped } from '../../common/command/printing/output';
+import { removeSpareCluster } from '../../common/command/scripts/testedScript';
 
 export interface ForceOption {
   readonly force?: boolean;
@@ -47,8 +48,9 @@ export function importCluster(
   file: string,
   options: ForceOption,
 ): void {
+  removeSpareCluster(context.ownPath);
   if (!options.force) requireNoLabHere(context);
-  const path = newClusterPath(context);
+  const path = context.ownPath;
   restoreCluster(absolutePath(file), path, context.wallClock, forceHint(command, file, options), /* isImported */ true);
   // `kafka-lab reset` returns to this snapshot.
   saveSnapshot(path, importedSnapshotName, context.wallClock);

@@ -136,12 +136,22 @@ export interface Call {
 
 const fromPrefix = 'KAFKA_LAB_FROM=';
 /** These commands of kafka-lab run until the user ends them, or they belong to the user's shell. */
-const processCommands = ['shell', 'web', 'watch', 'env', 'complete', 'accompany'];
+const processCommands = ['shell', 'test', 'web', 'watch', 'env', 'complete', 'accompany'];
 
 /** Whether a call cannot run inside the test's process. */
 export function needsProcess({ name, argv }: Call): boolean {
   if (argv.join(' ') === 'env --clock') return false;
   return name === 'kafka-lab' && !argv.includes('--help') && ['serve', ...processCommands].includes(argv[0] ?? '');
+}
+
+/** The commands of kafka-lab that may replace the cluster's file, or its profile. They need the file for themselves. */
+const replacesFile = /^(?:init|import|reset|destroy|lab|snapshot restore|migrate (?:next|rollback))\b/;
+
+/** Whether a call needs the cluster's file for itself. A server that starts in a new directory replaces it. */
+export function mayReplaceFile({ name, argv }: Call): boolean {
+  const startsServer = name.includes('-server-start') || (dockerNames.includes(name) && argv.includes('up'));
+  const isOurs = name === 'kafka-lab' || dockerNames.includes(name);
+  return startsServer || (isOurs && replacesFile.test(argv.join(' ')));
 }
 
 /** Parses the first argument of `run`. @throws PhraseError if `run` cannot run it */
@@ -150,6 +160,11 @@ export function parseCommand(command: unknown): Call {
   const from = words[0]?.startsWith(fromPrefix) ? words.shift()?.slice(fromPrefix.length) : undefined;
   const [program = '', ...argv] = words;
   const name = commandNameIn(program);
+  if (name === 'sleep')
+    throw new PhraseError([
+      'run has no sleep. Use cluster.shell, in which sleep moves the clock, or run: kafka-lab clock advance {0}',
+      /^\d+$/.test(argv[0] ?? '') ? `${argv[0]}s` : '10s',
+    ]);
   if (name !== 'kafka-lab' && !toolNames.includes(name) && !dockerNames.includes(name))
     throw new PhraseError([
       "A command must begin with kafka-lab or one of Kafka's tools, such as kafka-topics, not with {0}",

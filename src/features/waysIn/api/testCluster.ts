@@ -8,7 +8,7 @@ import type { CommandState, Environment, ProgramSupport } from '../../../host/in
 import type { ToolCall, ToolResult } from '../../../host/interfaces/shell';
 import { join } from '../../../host/paths';
 import { currentCommand, innerCommandState, runWithState } from '../../../host/process/commandState';
-import { containerFilesVariable, dockerNames } from '../../../host/process/dockerNames';
+import { containerFilesVariable } from '../../../host/process/dockerNames';
 import { interruptedExitCode } from '../../../host/process/exitCodes';
 import { Output } from '../../../host/terminal/output';
 import type { Streams } from '../../../host/terminal/streams';
@@ -23,6 +23,7 @@ import {
   checkScript,
   clusterOptionTypes,
   initArguments,
+  mayReplaceFile,
   parseCommand,
   runOptionTypes,
   serveOptionTypes,
@@ -97,9 +98,6 @@ export function createTestCluster(support: Support, options: ClusterOptions, war
     return cluster;
   });
 }
-
-/** The commands of kafka-lab that may replace the cluster's file, or its profile. They need the file for themselves. */
-const replacesFile = /^(?:init|import|reset|destroy|lab|snapshot restore|migrate (?:next|rollback))\b/;
 
 class TestCluster implements ClusterMethods {
   readonly upkeep = { closeIdleFiles, removeOpenClusters };
@@ -257,12 +255,9 @@ class TestCluster implements ClusterMethods {
     return this.computer.run(() => runTestScript(runCall, text, options));
   }
 
-  /** Closes the cluster's file if the call needs it for itself. A server that starts in a new directory replaces it. */
-  private prepareFile({ name, argv }: Call): void {
+  private prepareFile(call: Call): void {
     this.initOfUnusedCluster = undefined;
-    const startsServer = name.includes('-server-start') || (dockerNames.includes(name) && argv.includes('up'));
-    const isOurs = name === 'kafka-lab' || dockerNames.includes(name);
-    if (!startsServer && !(isOurs && replacesFile.test(argv.join(' ')))) return;
+    if (!mayReplaceFile(call)) return;
     this.ports?.releaseFile();
     this.keptFile.release();
   }

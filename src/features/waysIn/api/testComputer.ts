@@ -1,3 +1,4 @@
+import type { BorrowedFolder } from '../../../host/box/borrowedFolder';
 import { SimulatedComputer } from '../../../host/box/computer';
 import { readFileFromDisk } from '../../../host/files/wholeText';
 import { currentHost, fileSystem } from '../../../host/host';
@@ -17,15 +18,18 @@ export const clusterVariables = {
   [containerFilesVariable]: `${dataFolder}/container`,
 };
 
-/** The computer of `cluster.shell`. @param folder the cluster's temporary folder */
-export function testComputer(folder: string, keptFile: KeptFile): SimulatedComputer {
+/** The real folder that is `/` on the computer of a cluster's temporary folder. */
+export const rootFolderIn = (folder: string): string => join(folder, 'files');
+
+/** The computer of `cluster.shell` and `kafka-lab test`. @param folder the cluster's temporary folder */
+export function testComputer(folder: string, keptFile: KeptFile, borrowed?: BorrowedFolder): SimulatedComputer {
   const mounts = {
-    '/': join(folder, 'files'),
+    '/': rootFolderIn(folder),
     [clusterVariables.KAFKA_LAB_HOME]: join(folder, homeFolderName),
     [dataFolder]: folder,
   };
   return new SimulatedComputer(
-    { home, mounts },
+    { home, mounts, borrowed },
     { HOME: home, USER: 'learner', PATH: '/usr/bin:/bin', LANG: 'C.UTF-8' },
     keptFile.releaseAt,
   );

@@ -8,6 +8,7 @@ import { currentCommand, runWithState } from '../../../host/process/commandState
 import { interruptedExitCode } from '../../../host/process/exitCodes';
 import { Collector } from '../../../host/shell/channels';
 import { optionsInFirstLine } from '../../../host/shell/commands/scripts';
+import type { ScriptWatcher } from '../../../host/shell/context';
 import { ShellSession } from '../../../host/shell/shellSession';
 import { Output } from '../../../host/terminal/output';
 import { capturingStreams, type Streams } from '../../../host/terminal/streams';
@@ -34,11 +35,23 @@ export function scriptText(script: string | Uint8Array): string {
   return typeof script === 'string' ? withPlainLines(script) : userText(script, 'script');
 }
 
-/** Runs the script of `cluster.shell` in a new shell. @throws ScriptTimeout */
-export async function runTestScript(runCall: RunCall, text: string, options: ShellOptions): Promise<ScriptResult> {
+/** A script of `kafka-lab test`. Its errors go to its standard output, in their order. */
+interface TestedFile {
+  readonly name: string;
+  readonly folder: string;
+  readonly watcher: ScriptWatcher;
+}
+
+/** Runs the script of `cluster.shell` or `kafka-lab test` in a new shell. @throws ScriptTimeout */
+export async function runTestScript(
+  runCall: RunCall,
+  text: string,
+  options: ShellOptions,
+  file?: TestedFile,
+): Promise<ScriptResult> {
   const { input = '', language = 'en', args = [], env = {}, timeoutMs = defaultTimeoutMs } = options;
   const printed = { 1: new Collector(), 2: new Collector() };
-  const output = new Output((stream, bytes) => printed[stream].write(new Uint8Array(bytes)));
+  const output = new Output((stream, bytes) => printed[file ? 1 : stream].write(new Uint8Array(bytes)));
   const streams = { ...capturingStreams(Buffer.from(input), () => undefined), output, language };
   const limit = new ScriptLimit(timeoutMs);
   const { sleep, runWithinLimit } = limit;
@@ -50,13 +63,15 @@ export async function runTestScript(runCall: RunCall, text: string, options: She
   let hasEndedTool = false;
   const session = new ShellSession({
     system,
-    folder: system.user.homeFolder,
+    folder: file?.folder ?? system.user.homeFolder,
+    watcher: file?.watcher,
     environment: { ...currentCommand().environment, ...Object.fromEntries(variables) },
     isInteractive: false,
     simulatesTime: true,
     tools: {
       names: ['kafka-lab', ...toolNames],
       run: async (call, toolStreams) => {
+        if (file && needsProcess(call)) file.watcher.noteMissing(`kafka-lab ${call.argv[0]}`);
         const toolExitCode = await runToolOnTestCluster(runCall, call, toolStreams);
         hasEndedTool ||= toolExitCode === interruptedExitCode;
         return toolExitCode;
@@ -72,7 +87,7 @@ export async function runTestScript(runCall: RunCall, text: string, options: She
       streams,
     );
     if (failure !== 0) return failure;
-    return session.runScript('script', text, streams);
+    return session.runScript(file?.name ?? 'script', text, streams);
   });
   output.flush();
   const texts = { stdout: toText(printed[1].bytes()), stderr: toText(printed[2].bytes()) };

@@ -39,6 +39,7 @@ const processCommands: ReadonlySet<string> = new Set([
   'learn',
   'serve',
   'shell',
+  'test',
   'tour',
   'watch',
   'web',

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, fstatSync, mkdirSync, readdirSync, readlinkSync, statSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
-import { isAbsolute, join, relative } from 'node:path';
+import { dirname, isAbsolute, join, relative } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
 import { PhraseError } from '../../../base/text/phrase';
 import { shellQuote } from '../../../base/text/shell';
@@ -58,12 +58,20 @@ const exitCodeOf = (signal: NodeJS.Signals): number => 128 + constants.signals[s
 function scriptFile({ bytes, isConverted, file }: Script, server: ToolServer): { file: string; folder?: string } {
   const original = isConverted ? undefined : originalFile(bytes.length, file);
   if (original !== undefined) return { file: original };
-  // bash starts beside the copy, so that its messages do not contain the random name of the folder.
-  const folder = join(server.folder, 'copy');
-  mkdirSync(folder);
-  const goBack = `cd ${shellQuote(process.cwd())} || exit; unset OLDPWD; `;
-  writeFileSync(join(folder, 'script'), Buffer.concat([Buffer.from(goBack), bytes]));
-  return { file: 'script', folder };
+  // bash starts in a folder from which the copy has the original's path, so that `$0` leads to the files beside it.
+  const isFile = file !== undefined && statSync(file.path).isFile();
+  let name = 'script';
+  if (isFile) name = isAbsolute(file.path) ? relative('.', file.path) : file.path;
+  const parents = name.split('/').filter((part) => part === '..');
+  const folder = join(server.folder, 'copy', ...parents.map(() => 'below'));
+  const copy = `${folder}/${name}`;
+  mkdirSync(folder, { recursive: true });
+  mkdirSync(dirname(copy), { recursive: true });
+  // An absolute path must stay one, because the script may change its folder. This needs bash 5.
+  const rename = isFile && name !== file.path ? `BASH_ARGV0=${shellQuote(file.path)}; ` : '';
+  const goBack = `cd ${shellQuote(process.cwd())} || exit; unset OLDPWD; ${rename}`;
+  writeFileSync(copy, Buffer.concat([Buffer.from(goBack), bytes]));
+  return { file: name, folder };
 }
 
 function originalFile(size: number, file: Script['file']): string | undefined {

@@ -61,8 +61,8 @@ function newShell(caller: Context, name: string): Context {
     state.exportedFunctions.add(each);
   }
   const channels = new Map(caller.channels);
-  const { task, process, session, runner, scratchFiles, callDepth } = calledContext(caller, name);
-  return { state, channels, task, process, session, runner, scratchFiles, callDepth, loopDepth: 0 };
+  const { task, process, session, runner, scratchFiles, callDepth, failures } = calledContext(caller, name);
+  return { state, channels, task, process, session, runner, scratchFiles, callDepth, failures, loopDepth: 0 };
 }
 
 /** Runs `./script.sh`. The file needs no permission to execute, because Windows has none. @throws CommandError */

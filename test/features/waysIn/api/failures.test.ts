@@ -31,3 +31,18 @@ test.each(['run', 'shell'])('%s does not throw for a command that would wait for
 test.each([`set -e; ${endless}; ${failingCheck}`, 'exit 130'])('the script %s has failed', async (script) => {
   await expect((await newCluster()).shell(script)).rejects.toMatchObject({ exitCode: 130 });
 });
+
+test('run refuses sleep, and names the ways to move the clock', async () => {
+  await expect((await newCluster()).run('sleep 12')).rejects.toThrow(/cluster\.shell.*kafka-lab clock advance 12s/);
+});
+
+test('a cluster without options gives the same snapshot each time', async () => {
+  const snapshotOf = async () => {
+    const cluster = await createCluster();
+    onTestFinished(cluster.close);
+    const topics = 'kafka-topics --bootstrap-server localhost:9092 --topic t';
+    return (await cluster.shell(`${topics} --create --partitions 6; ${topics} --describe; kafka-lab status`)).stdout;
+  };
+  const first = await snapshotOf();
+  expect([await snapshotOf(), first]).toEqual([first, expect.stringContaining('TopicId')]);
+});

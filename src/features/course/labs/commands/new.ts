@@ -9,16 +9,21 @@ import { localized, userLanguage } from '../../../common/command/language';
 import { templateOf } from '../format/template';
 
 /**
- * `kafka-lab lab new`: writes a template for a lab into the working directory.
+ * `kafka-lab lab new`: writes a lab into the working directory.
+ * @param makeText the default gives a template
  * @throws CliRefusal if the name is invalid or the file exists already, and ClusterFileError
  */
-export function createLab(context: CliContext, name: string): void {
+export async function createLab(
+  context: CliContext,
+  name: string,
+  makeText = async () => templateOf(name, userLanguage(context)),
+): Promise<void> {
   if (!isLabId(name))
     throw new CliRefusal(['{0} cannot be the name of a lab: use lowercase letters, digits and -', name]);
   const file = `${name}.md`;
   if (withWriteErrors(file, () => fileSystem().entryIfExists(pathToOpen(file))))
     throw new CliRefusal(['There is a file {0} already', file]);
-  writeUserFile(context, file, templateOf(name, userLanguage(context)), 'kafka-lab');
+  writeUserFile(context, file, await makeText(), 'kafka-lab');
   context.out(
     localized(context, ['Wrote {0}. Change it, then check it: {1}', file, suggested`kafka-lab lab lint ${file} --yes`]),
   );

@@ -36,26 +36,11 @@ export interface RunOptions extends ConsentOptions, FormatOption {
  * @throws CliRefusal if the output differs and --update is not given. Teaching text only gives a warning
  */
 export async function run(context: CliContext, file: string, options: RunOptions): Promise<void> {
-  // A translation that cannot be read must end the command before the original is rewritten.
-  if (options.update) for (const path of translationsOf(file).filter(hasIdOfOriginal)) readLabText(path);
-  const { text, lab } = readRunnableFile(file);
-  // A group has alternative console blocks, for example one for each profile.
-  const groups = readConsoleGroups(text);
-  const commands = lab
-    ? commandsOf(lab)
-    : groups.flatMap(({ blocks }) => blocks.flatMap(({ entries }) => entries.map(({ command }) => command)));
-  const blocks = markdownBlocksOf(text, splitFrontMatter(text).bodyStart);
-  const skippedLines = skippedCommandBlocks(blocks);
-  hintAtIndentedBlocks(context, file, blocks);
-  if (commands.length === 0) throw new CliRefusal(['{0} has no console block with a command: ```console', file]);
-  // Throws unless the commands may run. The user must agree if the file is not one of kafka-lab's own labs.
-  await requireConsent(context, file, commands, options);
-  const results = await namingLineIn(file, runFile(withShell(context, options.shell), { text, lab }));
-  const allDifferences = differencesIn(results);
-  if (options.update || options.format !== 'json') refuseUnfinishedCommands(file, allDifferences);
-  const isStrict = options.strict || isBundledLab(file, context.packageFolder);
-  const warnings = allDifferences.filter(({ isTeachingText }) => isTeachingText && !isStrict);
-  const differences = allDifferences.filter((each) => !warnings.includes(each));
+  const { text, groups, commands, skippedLines, results, allDifferences, warnings, differences } = await runBlocksOf(
+    context,
+    file,
+    options,
+  );
   if (options.format === 'json')
     printEnvelope(context.print, 'lab-run', {
       file,
@@ -81,6 +66,42 @@ export async function run(context: CliContext, file: string, options: RunOptions
       diffAdvice(file),
     ]);
   if (options.update) await update(context, file, text, updatedText(text, groups, results), options);
+}
+
+/** `run` for `kafka-lab test`, which prints the result itself. A user who names a test has agreed to run it. */
+export async function compareFile(context: CliContext, file: string, updates: boolean) {
+  const { text, groups, results, differences } = await runBlocksOf(context, file, {
+    yes: true,
+    update: updates,
+    format: 'text',
+  });
+  const newText = updates ? updatedText(text, groups, results) : text;
+  if (updates) await update(context, file, text, newText, { format: 'json' });
+  return { differences, isUpdated: newText !== text };
+}
+
+async function runBlocksOf(context: CliContext, file: string, options: RunOptions) {
+  // A translation that cannot be read must end the command before the original is rewritten.
+  if (options.update) for (const path of translationsOf(file).filter(hasIdOfOriginal)) readLabText(path);
+  const { text, lab } = readRunnableFile(file);
+  // A group has alternative console blocks, for example one for each profile.
+  const groups = readConsoleGroups(text);
+  const commands = lab
+    ? commandsOf(lab)
+    : groups.flatMap(({ blocks }) => blocks.flatMap(({ entries }) => entries.map(({ command }) => command)));
+  const blocks = markdownBlocksOf(text, splitFrontMatter(text).bodyStart);
+  const skippedLines = skippedCommandBlocks(blocks);
+  hintAtIndentedBlocks(context, file, blocks);
+  if (commands.length === 0) throw new CliRefusal(['{0} has no console block with a command: ```console', file]);
+  // Throws unless the commands may run. The user must agree if the file is not one of kafka-lab's own labs.
+  await requireConsent(context, file, commands, options);
+  const results = await namingLineIn(file, runFile(withShell(context, options.shell), { text, lab }));
+  const allDifferences = differencesIn(results);
+  if (options.update || options.format !== 'json') refuseUnfinishedCommands(file, allDifferences);
+  const isStrict = options.strict || isBundledLab(file, context.packageFolder);
+  const warnings = allDifferences.filter(({ isTeachingText }) => isTeachingText && !isStrict);
+  const differences = allDifferences.filter((each) => !warnings.includes(each));
+  return { text, groups, commands, skippedLines, results, allDifferences, warnings, differences };
 }
 
 function successPhrase(skippedLines: readonly number[]): Phrase {

@@ -1,12 +1,19 @@
 import { koreanLabHeadings } from '../../../../base/text/korean/labHeadings';
 import { translationOf, translatorFor } from '../../../../base/text/language';
 
+/** A heading of the lab format, such as "Hint", in an author's language. */
+export function headingIn(language: string, name: string): string {
+  const headings = [...(translationOf({ ko: koreanLabHeadings }, language) ?? [])];
+  return headings.find(([, english]) => english === name)?.[0] ?? name;
+}
+
+export const titleOfId = (id: string): string => `${id[0]!.toUpperCase()}${id.slice(1)}`.replaceAll('-', ' ');
+
 /** The template of a new lab. It passes `lab lint` without changes. */
 export function templateOf(id: string, language: string): string {
   const translate = translatorFor(language);
-  const headings = [...(translationOf({ ko: koreanLabHeadings }, language) ?? [])];
-  const heading = (name: string): string => headings.find(([, english]) => english === name)?.[0] ?? name;
-  const title = `${id[0]!.toUpperCase()}${id.slice(1)}`.replaceAll('-', ' ');
+  const heading = (name: string): string => headingIn(language, name);
+  const title = titleOfId(id);
   return `---
 id: ${id}
 title: ${title}

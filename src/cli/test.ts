@@ -1,0 +1,54 @@
+import { type Command, Option } from 'commander';
+import type { ProfileId } from '../base/profiles/profile';
+import { profiles } from '../base/profiles/profiles';
+import type { CliContext } from '../features/common/command/context';
+import { defaultLimitSeconds } from '../features/waysIn/scripts/scriptRun';
+import { runTests, type TestOptions } from '../features/waysIn/scripts/test';
+import { formatOption, invalidValue, seedNumber, wholeNumber } from './arguments';
+import { example } from './help';
+
+const maxSeeds = 10_000;
+const maxTimeoutSeconds = 86_400;
+
+/** `kafka-lab test`: runs plain scripts as tests. */
+export function addTestCommand(program: Command, context: CliContext): void {
+  program
+    .command('test')
+    .purpose('reads')
+    .argument('<path...>', 'a script, a folder with .sh files, or a Markdown file')
+    .description('run scripts as tests, each with its own cluster and without waits')
+    .option('--update', 'write the output of each script into NAME.golden')
+    .addOption(
+      new Option('--profile <profile>', "run with this version and mode instead of the script's; can be repeated")
+        .choices(Object.keys(profiles))
+        .argParser(profileList),
+    )
+    .option('--seeds <n>', 'run with the seeds 1 to n, to find a script that passes by luck', wholeNumber(1, maxSeeds))
+    .addOption(
+      new Option('--seed <n>', "run with this seed instead of the script's").argParser(seedNumber).conflicts('seeds'),
+    )
+    .option(
+      '--timeout <seconds>',
+      'real time after which a script fails',
+      wholeNumber(1, maxTimeoutSeconds),
+      defaultLimitSeconds,
+    )
+    .option('--junit <file>', 'also write the results as JUnit XML')
+    .addOption(formatOption())
+    .addHelpText(
+      'after',
+      example(
+        'kafka-lab test crash.sh --update',
+        'kafka-lab test crash.sh',
+        'kafka-lab test crash.sh --profile 3.9-zk --profile 4.3-kraft',
+        'kafka-lab test crash.sh --seeds 20',
+      ),
+    )
+    .action((paths: readonly string[], options: TestOptions) => runTests(context, paths, options));
+}
+
+function profileList(text: string, earlier: readonly ProfileId[] = []): readonly ProfileId[] {
+  if (!Object.hasOwn(profiles, text))
+    throw invalidValue(['Write one of these: {0}.', Object.keys(profiles).join(', ')]);
+  return [...earlier, text as ProfileId];
+}

@@ -1,0 +1,49 @@
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { User } from '../../course/share/user';
+
+export const server = '--bootstrap-server localhost:9093';
+export const createPay = `kafka-topics ${server} --create --topic pay --replica-assignment 1:2:3`;
+
+export interface TestData {
+  readonly file: string;
+  readonly passed: boolean;
+  readonly reason: string | null;
+  readonly shell: string;
+  readonly seed: string | null;
+  readonly profile: string | null;
+  readonly diff: readonly string[];
+  readonly lastOutput: readonly string[];
+}
+
+/** A user's folder with scripts. */
+export class Project extends User {
+  constructor(files: Readonly<Record<string, string | Uint8Array>> = {}) {
+    super();
+    for (const [name, content] of Object.entries(files)) {
+      mkdirSync(dirname(join(this.folder, name)), { recursive: true });
+      writeFileSync(join(this.folder, name), content);
+    }
+  }
+
+  read(name: string): string {
+    return readFileSync(join(this.folder, name), 'utf8');
+  }
+
+  /** The results of `kafka-lab test`. It gets the computer's PATH, because a script may need bash. */
+  async test(words: string): Promise<readonly TestData[]> {
+    const environment = { PATH: process.env.PATH };
+    const { stdout, stderr, exitCode } = await this.run(`kafka-lab test ${words} --format json`, { environment });
+    if (stdout === '') throw new Error(stderr);
+    const { data } = JSON.parse(stdout) as { data: readonly TestData[] };
+    if (exitCode !== Number(data.some(({ passed }) => !passed))) throw new Error(`exit code ${exitCode}: ${stdout}`);
+    return data;
+  }
+
+  /** The output of a script that passes. */
+  async outputOf(script: string): Promise<string> {
+    const [result] = await this.test(`${script} --update`);
+    if (!result!.passed) throw new Error(JSON.stringify(result));
+    return this.read(script.replace(/\.sh$/, '.golden'));
+  }
+}
