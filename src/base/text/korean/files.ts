@@ -1,8 +1,6 @@
 /** Output and refusals of the commands that work with files: the cluster's file, snapshots, and the files of labs. */
 export const fileSentences = {
   // destroy, reset and compact.
-  '{0}. Replace it from there, or leave out --force to make another one here':
-    '{0}. 그 폴더에서 교체하거나, --force를 빼고 실행해 이 폴더에 따로 만드세요',
   '{0}. Remove it from there': '{0}. 그 폴더에서 삭제하세요',
   'This folder uses the cluster of a parent folder: {0}': '이 폴더는 상위 폴더의 클러스터를 사용합니다: {0}',
   'A lab is active and needs its cluster. Leave the lab first: kafka-lab lab quit':
