@@ -138,7 +138,7 @@ function leaderName({ leader }: PartitionState): string {
  * The kind of an election. The record does not mark a preferred election. It is recognised because the first replica
  * takes over from a leader that stays in the ISR, which no other election does.
  */
-function electionType(
+export function electionType(
   before: PartitionState,
   after: PartitionState,
   unclean: boolean,

@@ -158,6 +158,7 @@ export const checkSentences = {
   // Events.
   'unclean election': '언클린 선출',
   'clean election': '클린 선출',
+  'preferred election': '선호 리더 선출',
   election: '리더 선출',
   'isr shrink': 'ISR 축소',
   'isr growth': 'ISR 확대',
@@ -208,6 +209,7 @@ export const checkSentences = {
   // Events in plain words.
   'had an unclean election': '언클린 선출을 겪은',
   'had a clean election': '클린 선출을 겪은',
+  'had a preferred election': '선호 리더 선출을 겪은',
   'had a change of leader': '리더를 새로 선출한',
   'lost a member of its ISR': 'ISR에서 레플리카를 잃은',
   'gained a member of its ISR': 'ISR에 레플리카를 받아들인',

@@ -5,7 +5,12 @@ import type { FaultKind } from '../../../sim/model/faults';
 import { PastConfigs } from '../../../sim/model/pastConfigs';
 import type { ClusterRecord } from '../../../sim/model/records';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
-import { applyChange, initialPartitionState, type PartitionState } from '../../../sim/story/partitionStory';
+import {
+  applyChange,
+  electionType,
+  initialPartitionState,
+  type PartitionState,
+} from '../../../sim/story/partitionStory';
 import type { Aspect } from './aspect';
 import { eventLabel, eventMessage } from './eventWording';
 import { requireKnownNode, requireKnownTopic, requireKnownTopicOrPartition } from './knownNames';
@@ -49,6 +54,8 @@ const beginsFault = (record: ClusterRecord, kind: FaultKind) =>
 export const eventMatchers = {
   'unclean election': isUnclean,
   'clean election': (change) => isElection(change) && !isUnclean(change),
+  'preferred election': (change) =>
+    isElection(change) && electionType(change.before!, change.after!, isUnclean(change)) === 'preferred',
   election: isElection,
   'isr shrink': ({ before, after }) => hasExtraIsrMember(before, after),
   'isr growth': ({ before, after }) => hasExtraIsrMember(after, before),
