@@ -13,7 +13,7 @@ export function addExplainCommand(program: Command, context: CliContext): void {
     .argument('[name...]', 'a topic, partition, broker, group, term, setting or error message; default: what fails now')
     .description('explain a topic, a partition, a broker, a group, a term, a setting, or a message of a tool')
     .option('--line <text>', 'a line of --describe output, a log line, or an error message')
-    .option('--all', 'print more than fits the screen. Without a name, also diagnose up to 20 causes')
+    .option('--all', 'also print the history, the disks, all fixes and their outcomes')
     .option('--lang <language>', 'en for English, ko for Korean')
     .addOption(formatOption())
     .addHelpText(

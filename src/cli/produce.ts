@@ -3,7 +3,12 @@ import { printNoticeForClients } from '../features/advice/explain/hints/notices'
 import { currentActivity } from '../features/common/activity/current';
 import type { CliContext } from '../features/common/command/context';
 import { isClusterHidden } from '../features/course/labs/attempt/hiddenCluster';
-import { type ProduceOptions, produceRecords, warnOfTransactionOptions } from '../features/operations/produce';
+import {
+  type ProduceOptions,
+  produceRecords,
+  produceWithoutWaiting,
+  warnOfTransactionOptions,
+} from '../features/operations/produce';
 import { wholeNumber } from './arguments';
 import { example } from './help';
 
@@ -22,6 +27,11 @@ export function addProduceCommand(program: Command, context: CliContext): void {
     .addOption(
       new Option('--acks <acks>', 'which replicas the producer waits for: none, the leader, or all in the ISR').choices(
         ['0', '1', 'all', '-1'],
+      ),
+    )
+    .addOption(
+      new Option('--no-wait', 'with acks=all: end at once, and let a later fetch confirm the write').conflicts(
+        'transactionalId',
       ),
     )
     .option('--key <key>', 'key of all records')
@@ -50,6 +60,8 @@ export function addProduceCommand(program: Command, context: CliContext): void {
       const options = typed.acks === '-1' ? { ...typed, acks: 'all' } : typed;
       const given = ['end', 'epoch'].filter((name) => command.getOptionValueSource(name) === 'cli');
       if (options.transactionalId === undefined) warnOfTransactionOptions(context, given);
+      if (!options.wait && (options.acks ?? 'all') === 'all')
+        return produceWithoutWaiting(context, topic, values, options);
       await produceRecords(context, topic, values, options, {
         findReason: async (view, trace, firstOffset) => {
           if (currentActivity().isFromMemory || (await isClusterHidden(context.streams))) return undefined;
@@ -62,6 +74,6 @@ export function addProduceCommand(program: Command, context: CliContext): void {
           return createdTopicNote(view, topic, canUndo);
         },
       });
-      printNoticeForClients(context, { ...options, topic });
+      return printNoticeForClients(context, { ...options, topic });
     });
 }

@@ -146,8 +146,8 @@ test('status and explain say that writes wait for a slow follower in the ISR', a
   const status = await lastOutputOf('kafka-lab fault slow-follower 3', 'kafka-lab status');
   expect(status).toContain('Broker 3 does not fetch, but is in the ISR of 1 partition');
   expect(status).not.toContain('no problems');
-  expect(await lastOutputOf('kafka-lab explain a-0')).toMatch(/not keeping up: broker 3\.\s+They succeed when/);
-  expect(await lastOutputOf('kafka-lab broker kill 2', 'kafka-lab explain a-0')).toContain(
+  expect(await lastOutputOf('kafka-lab explain a-0 --all')).toMatch(/not keeping up: broker 3\.\s+They succeed when/);
+  expect(await lastOutputOf('kafka-lab broker kill 2', 'kafka-lab explain a-0 --all')).toContain(
     'They fail when the ISR has fewer than 2 brokers',
   );
 });
@@ -165,7 +165,7 @@ test('explain names the dead leader, although only a new controller noticed it',
     'kafka-lab settle',
     'kafka-lab broker start 1',
   );
-  expect(await lastOutputOf('kafka-lab explain a-0')).toContain('broker 3: process killed');
+  expect(await lastOutputOf('kafka-lab explain a-0')).toContain('Broker 3 crashed at 00:00:00.');
 });
 
 test.each([

@@ -25,9 +25,9 @@ it('explain and status name the lost quorum', async () => {
   await init('');
   expect(await run('kafka-lab controller kill 101 102', 'kafka-lab status')).not.toContain('no problems');
   const withDeadFollower = await run('kafka-lab broker kill 3', 'kafka-lab explain orders-0');
-  expect(withDeadFollower).toContain('The ISR cannot shrink');
+  expect(withDeadFollower).toContain('The quorum has no majority, so no leader or ISR can change');
   const text = await run('kafka-lab broker kill 1', 'kafka-lab clock advance 10m', 'kafka-lab explain orders-0');
-  expect(text).toContain('no majority. No controller is active');
+  expect(text).toContain('The quorum has no majority');
   expect(text).not.toContain('not noticed');
 });
 
@@ -59,11 +59,11 @@ it('explain and status say that one broker is too few for the offsets topic', as
 });
 
 it.each([
-  ['2.8-zk', 'the replication factor is 1'],
+  ['2.8-zk', 'The replication factor is 1'],
   ['4.3-kraft', 'never requires more in-sync replicas'],
 ])('%s: explain compares min.insync.replicas with the replication factor', async (profile, sentence) => {
   await init(`--profile ${profile} --broker-config min.insync.replicas=2`, '1');
-  expect(await run('kafka-lab explain orders-0')).toContain(sentence);
+  expect(await run('kafka-lab explain orders-0 --all')).toContain(sentence);
 });
 
 it.each(['2.8-zk', '4.3-kraft'])('%s: a record is not lost while a possible leader has it', async (profile) => {

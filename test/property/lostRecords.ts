@@ -4,7 +4,7 @@ import type { StoredCluster } from '../../src/sim/model/storedCluster';
 export function lostRecordsIn(view: StoredCluster): readonly string[] {
   return view
     .topics()
-    .flatMap((topic) => [...view.ledger.notableFates(topic)])
+    .flatMap((topic) => [...view.ledger.fates(topic)])
     .filter(({ fate }) => fate === 'lost')
     .map(({ batch, record }) => `${batch.record} ${record.offset}`);
 }

@@ -140,7 +140,7 @@ describe('the judges find known faults of explain', () => {
     {
       steps: 'fault delay 2 clients 1m; explain',
       wrong: 'kafka-lab finds nothing that fails now.',
-      right: 'Clients on this computer cannot reach broker 2: the link is so slow that requests time out.',
+      right: /b-0 does not answer.*The link between broker 2 and the clients is slow/s,
     },
     {
       steps:
@@ -150,8 +150,8 @@ describe('the judges find known faults of explain', () => {
     },
     {
       steps: 'broker restart 2; broker stop 1; explain',
-      wrong: 'The preferred leader runs, but does not lead in 2 partitions:',
-      right: 'The preferred leader runs, but does not lead in 1 partition:',
+      wrong: 'The preferred leader runs, but does not lead 2 partitions, such as b-0.',
+      right: 'The preferred leader runs, but does not lead b-0.',
     },
     {
       steps: 'fault slow-follower 3; produce b x --acks 1; clock advance 1m; explain b-0',
@@ -160,18 +160,18 @@ describe('the judges find known faults of explain', () => {
     },
     {
       steps: 'fault cut 1 2; broker stop 3; explain',
-      wrong: 'Broker 2 leads b-0, but does not answer.',
+      wrong: 'b-0 does not answer, so its producers and consumers wait.',
       right: 'Broker 2 leads b-0, but has missed its new leader epoch.',
     },
     {
-      steps: 'broker kill 3; explain b-0',
+      steps: 'broker kill 3; explain b-0 --all',
       wrong: 'They fail when the ISR has fewer than 1 broker, because min.insync.replicas is 1.',
       right: 'They succeed when each such follower',
     },
     {
       steps: 'produce b x; broker kill 3; explain b-0',
       wrong: 'If you only wait, you lose 1 record after an acknowledgement (b-0).',
-      right: 'Still in the ISR, but not keeping up: broker 3.',
+      right: 'The leader waits for broker 3 in its ISR.',
     },
   ])('$wrong', async ({ steps, wrong, right }) => {
     const scene = await lastSceneIn(play(steps, { profile: '2.8-zk' }));

@@ -1,6 +1,7 @@
 import Table from 'cli-table3';
 import { displayWidth, padEnd, wrapWords } from './columns';
 import type { Paint } from './paint';
+import { escapeForeignControls } from './visible';
 
 const columnGap = 2;
 /** Minimum width of a wrapped column, so that its lines stay readable. */
@@ -25,15 +26,18 @@ type Line = readonly string[] | string;
  * cells. If that is not enough, it moves the last columns below the others, each with its title.
  * If a cell is coloured, its whole text must have the same colour.
  * @param head the titles of the columns
- * @param rows returns the rows. It is called more than once, so that long tables are not held in memory.
+ * @param rawRows returns the rows. It is called more than once, so that long tables are not held in memory.
  * @param maxWidth width of the terminal, or undefined for no limit
  */
 export function* tableLines(
   paint: Paint,
   head: readonly string[],
-  rows: () => Iterable<readonly string[]>,
+  rawRows: () => Iterable<readonly string[]>,
   maxWidth = Number.POSITIVE_INFINITY,
 ): Iterable<string> {
+  function* rows(): Iterable<readonly string[]> {
+    for (const row of rawRows()) yield row.map(escapeForeignControls);
+  }
   const fullWidths = head.map(displayWidth);
   const minWidths = head.map(displayWidth);
   let rowCount = 0;
@@ -48,7 +52,7 @@ export function* tableLines(
   }
   const { widths, folded } = fitColumns(fullWidths, minWidths, maxWidth);
   const columnCount = widths.length;
-  const titles = head.slice(0, columnCount).map((title) => paint.heading(title));
+  const titles = head.slice(0, columnCount).map((title) => title && paint.heading(title));
   function* lines(): Iterable<Line> {
     yield* cellLines(titles, widths);
     for (const row of rows()) {
@@ -71,7 +75,8 @@ export function* tableLines(
 }
 
 /** A table without a head and without a limit of its width. Each row gives one line. */
-export function alignedRows(rows: readonly (readonly string[])[]): readonly string[] {
+export function alignedRows(rawRows: readonly (readonly string[])[]): readonly string[] {
+  const rows = rawRows.map((row) => row.map(escapeForeignControls));
   if (rows.length <= maxLibraryRows) return drawnByLibrary(rows);
   const widths = rows[0]!.map((_, at) => rows.reduce((width, row) => Math.max(width, displayWidth(row[at]!)), 0));
   return rows.map((row) => padded(row, widths));
@@ -96,7 +101,7 @@ function drawTable(rows: readonly (readonly string[])[]): readonly string[] {
     chars: noBorders,
     style: { head: [], border: [], 'padding-left': 0, 'padding-right': columnGap },
   });
-  for (const row of rows) table.push(row.map((cell) => cell.replaceAll('\n', '\\n')));
+  for (const row of rows) table.push([...row]);
   return table
     .toString()
     .split('\n')

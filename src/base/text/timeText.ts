@@ -15,3 +15,9 @@ export function timeFormatter(): (timeMs: number) => string {
     return last.text;
   };
 }
+
+/** "00:00:09". It has the date too if that is not the one of `nowMs`. */
+export function shortTimeText(timeMs: number, nowMs: number): string {
+  const [date, time = ''] = timeText(timeMs).split(/[ ,]/);
+  return timeText(nowMs).startsWith(`${date} `) ? time : `${date} ${time}`;
+}

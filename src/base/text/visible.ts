@@ -14,6 +14,18 @@ export function escapeControls(text: string): string {
   return text.replace(controlChars, (character) => shortEscapes[character] ?? escaped(character));
 }
 
+/** A colour code with the mark of `ColourCodes`. */
+const markedCode = /(\u001b\[(?:1\d{3};){4}\d+m)/;
+
+/** Like `escapeControls`, but it keeps kafka-lab's own colours. The result is as wide as it will be on the terminal. */
+export function escapeForeignControls(text: string): string {
+  if (text.search(controlChars) < 0) return text;
+  return text
+    .split(markedCode)
+    .map((part, index) => (index % 2 === 1 ? part : escapeControls(part)))
+    .join('');
+}
+
 /**
  * Escapes the characters that JSON.stringify does not escape but that control a terminal. The JSON keeps its meaning.
  */

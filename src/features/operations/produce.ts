@@ -1,22 +1,34 @@
 import { toBytes } from '../../base/bytes';
 import { type JavaException, throwableText } from '../../base/jvm/exception';
+import { partitionOfKey } from '../../base/jvm/murmur2';
 import { hasOldEffect } from '../../base/oldEffects';
+import { isFailure } from '../../base/protocol/errors';
+import { partitionText } from '../../base/protocol/topicPartition';
 import { countPhrase, joinPhrases, type Phrase, type Translator, verbatim } from '../../base/text/phrase';
 import { runWaiting } from '../../base/waiting';
 import type { DeliveryException } from '../../kafka/clients/producer/delivery';
 import { ProducerClient } from '../../kafka/clients/producer/producerClient';
 import { TransactionalProducer } from '../../kafka/clients/producer/transactionalProducer';
 import { noNodesMessage } from '../../sim/cluster/membership';
+import { appendBatch } from '../../sim/log/append';
+import { hasActiveLeader } from '../../sim/log/replication';
 import { Addresses } from '../../sim/model/addresses';
 import type { Acknowledgement } from '../../sim/model/ledger';
+import { asKnownToLeader } from '../../sim/model/linkedNodes';
 import { addressText } from '../../sim/model/listeners';
 import { isBroker } from '../../sim/model/liveness';
 import type { StoredCluster } from '../../sim/model/storedCluster';
+import { isInternalTopic } from '../../sim/model/topicNames';
+import { existingPartition } from '../../sim/operations/operation';
+import { Reachability } from '../../sim/story/reachability';
+import { keepWriteOpen } from '../../sim/timers/openWrites';
 import { clientPlace } from '../../storage/sessions/clientPlace';
 import type { ClusterSession } from '../../storage/sessions/clusterSession';
 import { isReplayed } from '../../storage/sessions/openSessions';
+import { batchOf } from '../common/command/cluster/smallestBatch';
 import { type CliContext, CliExit, CliRefusal, causeOf } from '../common/command/context';
 import { ignoreFailedSearch, printHintLine, showsHints } from '../common/command/hints/hint';
+import { explainCommand } from '../common/command/hints/suggestedCommand';
 import { localized, userTranslator } from '../common/command/language';
 import { printWrapped } from '../common/command/printing/output';
 import { commandEnvironment } from '../common/command/toolRuns/commandEnvironment';
@@ -24,6 +36,8 @@ import { RequestTrace } from '../common/command/toolRuns/requestTrace';
 
 export interface ProduceOptions {
   readonly acks?: string;
+  /** False with --no-wait. */
+  readonly wait: boolean;
   readonly key?: string;
   readonly partition?: number;
   readonly transactionalId?: string;
@@ -270,3 +284,37 @@ function bootstrapServers(session: ClusterSession): string {
 }
 
 const refusalFor = (thrown: JavaException) => new CliRefusal(verbatim(throwableText(thrown)));
+
+/** `kafka-lab produce --no-wait`: appends one batch with acks=all, and leaves its answer to a later command. */
+export function produceWithoutWaiting(
+  context: CliContext,
+  topic: string,
+  values: readonly string[],
+  options: Pick<ProduceOptions, 'key' | 'partition'>,
+): void {
+  const key = options.key === undefined ? null : toBytes(options.key);
+  const text = context.open().change(causeOf(context), (turn): Phrase => {
+    const count = turn.partitionCount(turn.topic(existingPartition(turn, { topic, partition: 0 }).topic)!);
+    const number = options.partition ?? (key ? partitionOfKey(key, count) : 0);
+    const partition = existingPartition(turn, { topic, partition: number });
+    const name = partitionText(partition);
+    if (isInternalTopic(topic)) throw new CliRefusal(['Only the brokers write to {0}', topic]);
+    if (
+      !hasActiveLeader(turn, partition) ||
+      new Reachability(turn).whyUnreachable(clientPlace(), turn.node(partition.leader)!)
+    )
+      throw new CliRefusal([
+        'No leader of {0} answers, so nothing was written. See why: {1}',
+        name,
+        explainCommand(name),
+      ]);
+    const records = values.map((value) => ({ key, value: toBytes(value) }));
+    const result = appendBatch(turn, asKnownToLeader(turn, partition), -1, batchOf(turn.nowMs, records));
+    if (isFailure(result)) throw new CliRefusal(['The leader of {0} refuses the write: {1}', name, result.errorCode]);
+    const written = countPhrase(values.length, 'record');
+    if (result.status === 'written') return ['Wrote {0} to {1}', written, topic];
+    keepWriteOpen(turn, partition, result.position);
+    return ['Sent {0} to {1}. The producer waits for its acknowledgement', written, name];
+  });
+  printWrapped(context, text);
+}

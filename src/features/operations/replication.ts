@@ -4,6 +4,8 @@ import { type FetchStep, runFetchStep } from '../../sim/log/stepwiseFetches';
 import { isReplicationStepwise, setStepwiseReplication } from '../../sim/operations/faults';
 import { beginLoad, endLoad } from '../../sim/operations/load';
 import { type CliContext, CliRefusal, causeOf } from '../common/command/context';
+import { showsReport } from '../common/command/hints/freePlay';
+import { userTranslator } from '../common/command/language';
 import { printWrapped } from '../common/command/printing/output';
 
 /** `kafka-lab replication stepwise` and `replication settled` */
@@ -33,7 +35,9 @@ export function chooseLoad(context: CliContext, topics: readonly string[], { off
 
 /** `kafka-lab clock step` */
 export function fetchOnce(context: CliContext): void {
-  const step = context.open().change(causeOf(context), (turn) => {
+  const session = context.open();
+  const firstOffset = session.read((view) => view.past.nextOffset());
+  const step = session.change(causeOf(context), (turn) => {
     if (!isReplicationStepwise(turn))
       throw new CliRefusal([
         'No step is pending: followers fetch immediately. To change that: kafka-lab replication stepwise',
@@ -44,6 +48,11 @@ export function fetchOnce(context: CliContext): void {
     context,
     step ? stepPhrase(step) : ['Nothing to fetch: every follower has all records and knows the high watermark'],
   );
+  // A lab shows no report.
+  if (showsReport(context.streams)) return;
+  for (const { first } of session.read((view) => view.events.groupedSince(firstOffset, userTranslator(context)))) {
+    if (first.kind === 'fault') printWrapped(context, `${first.subject}: ${first.what}`);
+  }
 }
 
 /** The effect of one fetch, as a sentence. `after.fetchedOffset` is the offset from which the follower fetched. */

@@ -24,6 +24,8 @@ interface FaultFields {
   readonly copying: { readonly broker: number };
   /** A producer writes to this topic while the clock moves. See `busyKinds`. */
   readonly load: { readonly topic: string };
+  /** A producer waits for the answer to this write with acks=all, although its command has ended. See `busyKinds`. */
+  readonly 'open-write': OpenWrite;
   /** This log directory of a broker gives errors. */
   readonly 'failed-dir': BrokerDir;
   /** The disk of this log directory has no free space. */
@@ -59,13 +61,24 @@ interface FaultFields {
  */
 type AffectedPeer = 'brokers' | 'controller' | 'new-controller';
 
+/** The place of a batch, and the broker that has appended it. */
+export type OpenWrite = TopicPartition &
+  Readonly<Record<'leader' | 'leaderEpoch' | 'baseOffset' | 'endOffset', number>>;
+
 /** The groups from which a node can be disconnected. */
 export type LinkGroup = 'controllers' | 'zookeeper' | 'clients';
 
 export type FaultKind = keyof FaultFields;
 
 /** These are stored like faults, but a healthy, busy cluster has them too. So `view.faults()` leaves them out. */
-export const busyKinds: readonly FaultKind[] = ['catch-up-time', 'catching-up', 'copy-rate', 'copying', 'load'];
+export const busyKinds: readonly FaultKind[] = [
+  'catch-up-time',
+  'catching-up',
+  'copy-rate',
+  'copying',
+  'load',
+  'open-write',
+];
 
 export type FaultOf<Kind extends FaultKind> = { readonly kind: Kind } & FaultFields[Kind];
 
@@ -138,6 +151,15 @@ const targetFormats: {
   'copy-rate': { write: ({ rate }) => String(rate), read: (target) => ({ rate: Number(target) }) },
   copying: brokerTargetFormat,
   load: { write: ({ topic }) => topic, read: (topic) => ({ topic }) },
+  'open-write': {
+    write: ({ topic, partition, leader, leaderEpoch, baseOffset, endOffset }) =>
+      [topic, partition, leader, leaderEpoch, baseOffset, endOffset].join(' '),
+    read(target) {
+      const [topic = '', ...numbers] = target.split(' ');
+      const [partition = 0, leader = 0, leaderEpoch = 0, baseOffset = 0, endOffset = 0] = numbers.map(Number);
+      return { topic, partition, leader, leaderEpoch, baseOffset, endOffset };
+    },
+  },
   'zookeeper-down': {
     write: ({ process }) => process,
     read: (target) => ({ process: target as FaultOf<'zookeeper-down'>['process'] }),

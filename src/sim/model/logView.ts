@@ -126,6 +126,8 @@ export interface LogView {
   chosenCopyRate(): number | undefined;
   /** The loads of `kafka-lab replication load`. Each `target` is a topic's name. */
   loads(): readonly ActiveFault[];
+  /** The writes of `kafka-lab produce --no-wait` that have no answer yet. */
+  openWrites(): readonly ActiveFault[];
   /** Partitions for which some replica has a stored log, sorted by topic key and partition. */
   partitionsHoldingRecords(): readonly Partition[];
   /** The first id of the next block of producer ids. */

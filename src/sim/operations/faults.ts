@@ -70,6 +70,7 @@ const clearHandlers: FaultReaders<[Turn, readonly number[]], void> = {
   'copy-rate': 'nothing',
   copying: 'nothing',
   load: 'nothing',
+  'open-write': 'nothing',
   'full-disk': (fault, turn, ids) => {
     if (isSelected(ids, fault.broker)) endFault(turn, fault);
   },

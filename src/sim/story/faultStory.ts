@@ -106,6 +106,13 @@ const faultEventBuilders: {
     sinceMs === null
       ? undefined
       : nodeEvent('node', facts, broker, ['is catching up: it answers, but is not in sync yet'], 'catching up'),
+  'open-write': ({ topic, partition, baseOffset }, { sinceMs, struck: isAcknowledged }) => {
+    if (sinceMs !== null) return undefined;
+    const sentence = isAcknowledged
+      ? 'the producer gets its acknowledgement for offset {0}'
+      : 'the producer gets no acknowledgement for offset {0}';
+    return { ...basicEvent('fault', `${topic}-${partition}`, [sentence, baseOffset], sentence), topic };
+  },
   'copy-rate': ({ rate }, { isReplaced }) => {
     if (isReplaced) return undefined;
     const what: Phrase = Number.isFinite(rate)

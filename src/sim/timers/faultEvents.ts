@@ -50,6 +50,7 @@ const eventsByFault: FaultReaders<[ClusterView], Iterable<DueEvent>> = {
   'catch-up-time': 'nothing',
   'catching-up': 'nothing',
   'copy-rate': 'nothing',
+  'open-write': 'nothing',
   copying: 'nothing',
   // One timer writes all loads.
   load: 'nothing',

@@ -137,6 +137,7 @@ export class PendingBrokerWork {
     },
     'catch-up-time': 'nothing',
     load: 'nothing',
+    'open-write': 'nothing',
     'catching-up': ({ broker }) => {
       this.recoveredBrokers.add(broker);
       this.caughtUpBrokers.add(broker);

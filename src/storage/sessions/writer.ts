@@ -8,6 +8,7 @@ import { lastInstantMs } from '../../sim/model/time';
 import { isInternalTopic } from '../../sim/model/topicNames';
 import type { ClusterView, DueEvent, Turn } from '../../sim/model/turn';
 import { dueEvents } from '../../sim/timers/dueEvents';
+import { answerOpenWrites } from '../../sim/timers/openWrites';
 import { PendingBrokerWork, startCatchUps } from '../../sim/timers/settle';
 import { wakeThrottledBrokers } from '../../sim/timers/throttledFetches';
 import { isTick } from '../../sim/timers/ticks';
@@ -115,6 +116,7 @@ export class TransactionWriter {
     const result = action(turn);
     brokerWork.settle(turn);
     startCatchUps(turn);
+    answerOpenWrites(turn);
     if (brokerWork.affectsThrottledCopies && !isThrottledFetch(cause)) wakeThrottledBrokers(turn);
     // Record the start or end of a leader imbalance (some partition is not led by its preferred replica).
     if (this.emittedCount > 0) recordImbalance(turn);

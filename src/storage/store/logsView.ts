@@ -152,6 +152,10 @@ export class LogsView extends BatchReader implements LogView {
     return this.faultRows().filter(({ kind }) => kind === 'load');
   }
 
+  openWrites(): readonly ActiveFault[] {
+    return this.faultRows().filter(({ kind }) => kind === 'open-write');
+  }
+
   private faultRows(): readonly ActiveFault[] {
     const read = () => this.sql('SELECT kind, target, since_ms AS sinceMs FROM fault ORDER BY kind, target').all();
     return this.cached('fault', 'all', read) as ActiveFault[];

@@ -23,7 +23,6 @@ interface Election {
   readonly leaderEpoch: number;
   readonly event: LossEvent;
   readonly leader: number;
-  readonly isUnclean: boolean;
   readonly log: ReplicaLog | undefined;
 }
 
@@ -40,10 +39,18 @@ interface DestroyedLog {
   readonly wasLeader: boolean;
   /** If `wasLeader`: the history offset of the first later change of a log while its broker was the working leader. */
   ledAgainAt?: number;
+  /** That change, if a later command or timer has caused it. */
+  leadersReturn?: LossEvent;
 }
 
 function removedBatch({ log, rest }: DestroyedLog, batch: BatchPlace): boolean {
   return descendsFrom(log, batch) && !descendsFrom(rest, batch);
+}
+
+/** While other replicas have the batch, it is lost only once the leader is back without it. */
+function withReturn({ event, leadersReturn, otherLogs }: DestroyedLog, batch: BatchPlace): LossEvent {
+  const wasStillSafe = leadersReturn && otherLogs.some((log) => descendsFrom(log, batch));
+  return wasStillSafe ? { ...event, alsoNeeded: [leadersReturn] } : event;
 }
 
 /** Adds the earlier accidents that reduced the number of copies for good. A repaired one is no reason. */
@@ -173,7 +180,7 @@ export class LossCauses {
     const { copies, lastCopy, election, oldLeadersCopy } = suspectsOf(history, batch);
     const [lastCopyAt, electionAt] = [lastCopy?.event.record ?? never, election?.event.record ?? never];
     if (oldLeadersCopy && (oldLeadersCopy.ledAgainAt ?? never) <= Math.min(lastCopyAt, electionAt))
-      return oldLeadersCopy.event;
+      return withReturn(oldLeadersCopy, batch);
     // The election of a dead broker decides nothing, so the last copy could still have saved the batch.
     const wasUndecided = lastCopy?.lastServed !== undefined && !lacksBatch(lastCopy.lastServed, batch);
     if (!election || wasUndecided || lastCopyAt <= electionAt) {
@@ -187,7 +194,7 @@ export class LossCauses {
       (copy) => copy.by === 'disk' && copy.log.broker === leader && copy.event.record < event.record,
     );
     if (!electedLeadersDisk) return event;
-    return election.isUnclean ? { ...electedLeadersDisk.event, alsoNeeded: [event] } : electedLeadersDisk.event;
+    return { ...electedLeadersDisk.event, alsoNeeded: [event] };
   }
 
   apply({ record, offset, timeMs, cause }: HistoryEntry): void {
@@ -213,15 +220,20 @@ export class LossCauses {
     } else if (record.type === 'ReplicaLogsRecord' && record.lostWithPower) {
       const failure = event(['power failure of {0}', brokersPhrase(record.logs.map(({ broker }) => broker))]);
       for (const change of changes) this.noteDestroyed(change, 'disk', failure);
-    } else if (record.type === 'ReplicaLogsRecord') this.noteLogChange(record.partitionId, offset);
+    } else if (record.type === 'ReplicaLogsRecord')
+      this.noteLogChange(record.partitionId, { record: offset, timeMs, cause });
     else if (record.type === 'PartitionChangeRecord') this.changePartition(record, offset, changes, event);
   }
 
-  private noteLogChange(partition: number, offset: number): void {
+  private noteLogChange(partition: number, change: Omit<LossEvent, 'what'>): void {
     const history = this.partitions.get(partition);
     if (!history || history.lastServed) return;
-    for (const copy of history.destroyed)
-      if (copy.wasLeader && copy.log.broker === history.state.leader) copy.ledAgainAt ??= offset;
+    for (const copy of history.destroyed) {
+      if (!copy.wasLeader || copy.log.broker !== history.state.leader || copy.ledAgainAt !== undefined) continue;
+      copy.ledAgainAt = change.record;
+      if (change.cause.id !== copy.event.cause.id)
+        copy.leadersReturn = { ...change, what: ['return of broker {0} as the leader', copy.log.broker] };
+    }
   }
 
   /** @param later the changes of the same record that count as later ones */
@@ -235,7 +247,7 @@ export class LossCauses {
     const history = this.partitions.get(change.partitionId);
     const { before, after: rest } = change;
     if (!history) return;
-    this.noteLogChange(change.partitionId, event.record);
+    this.noteLogChange(change.partitionId, event);
     const wasLeader = history.state.leader === change.broker;
     history.destroyed.push({ event, by, log: before!, rest, otherLogs, lastServed: history.lastServed, wasLeader });
     if (wasLeader) history.lastServed ??= this.servedLogs(history, event.record, change);
@@ -272,6 +284,6 @@ export class LossCauses {
     const [logs, { leaderEpoch }] = [this.logs.of(record), history.state];
     // A big cluster has many partitions without records. Their older elections would only cost memory.
     if (logs.size === 0 && history.destroyed.length === 0) history.elections.length = 0;
-    history.elections.push({ event: election, leaderEpoch, leader, isUnclean, log: logs.get(leader) });
+    history.elections.push({ event: election, leaderEpoch, leader, log: logs.get(leader) });
   }
 }

@@ -80,21 +80,22 @@ describe.each([
     expect(heightOf(text), text).toBeLessThanOrEqual(height - 2);
   });
 
-  test('status of 60 partitions has a row for each topic, the worst first', async () => {
+  test('status of 60 partitions begins with the answer, and keeps the brokers and the worst problem', async () => {
     const text = await (await damagedCluster()).show('kafka-lab status');
-    expect(text).toMatch(/^worst +30 +12 +12 .*\norders +5 +- +- +4\nquiet +25 +- +- +-$/m);
-    expect(text).toMatch(/1, 4, 5 (?:running|실행 중)/);
-    expect(text).not.toContain('Kafka 4');
+    expect(text).toMatch(/^(?:Offline: 12 of 60 partitions|오프라인: 파티션 60개 중 12개)\./);
+    expect(text).toMatch(height < 24 ? /1, 4, 5 (?:running|실행 중)/ : /^4 +running +34 of 34 +9 +7 +###\+$/m);
+    expect(text).toMatch(/^(?:offline|오프라인) +12 +worst$/m);
     expect(heightOf(text), text).toBeLessThanOrEqual(height - 2);
   });
 });
 
-test('a pipe that cannot list all partitions gets a row for each topic too, but JSON has no new field', async () => {
+test('a pipe that cannot list all partitions gets the problems by kind, but JSON has no new field', async () => {
   const { piped, create, data } = await clusterWith(60);
-  expect(await piped('kafka-lab status')).not.toContain('Topic ');
+  await piped('kafka-lab broker restart 1');
+  expect(await piped('kafka-lab status')).not.toContain('Topics');
   await create('more', 2);
   expect(await piped('kafka-lab status')).toMatch(
-    /^Topic +Partitions\nmore +2\norders +60\n\nPartition .*Not listed: 2/ms,
+    /^Problem +Partitions +Topics\nled by \d, not 1 +\d+ +orders\n.*\nPartition .*Not listed: 2/ms,
   );
   expect(JSON.stringify(await data('kafka-lab status'))).not.toContain('"name"');
 });

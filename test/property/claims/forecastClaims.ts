@@ -3,7 +3,7 @@
 import { parsePartitionName } from '../../../src/base/protocol/topicPartition';
 import type { DisplacedLeaders } from '../../../src/features/advice/explain/cluster/displacedLeaders';
 import type { Diagnosis } from '../../../src/features/advice/explain/diagnosis/diagnosis';
-import { commandLines } from '../../../src/features/advice/explain/diagnosis/diagnosisPage';
+import { commandLines } from '../../../src/features/advice/explain/diagnosis/fixBlocks';
 import { lostRecordsIn } from '../lostRecords';
 import { type Hearing, type PartitionHearing, runRepair } from './hearing';
 import { servers } from './layouts';

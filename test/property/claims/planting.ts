@@ -104,7 +104,7 @@ async function findingsOf(
 
 function causesIn(data: unknown): ReadonlySet<string> {
   const causes = diagnosesIn(data).flatMap((each) => each.causes);
-  return new Set(causes.map(({ kind, nodes, isProved }) => [kind, ...nodes].join(' ') + (isProved ? '' : '?')));
+  return new Set(causes.map(({ kind, nodes }) => [kind, ...nodes].join(' ')));
 }
 
 /** The answers about a group and about a line have their diagnoses at a deeper level. */

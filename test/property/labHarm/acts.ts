@@ -21,7 +21,7 @@ export function stateOf(view, name) {
   const logs = [...view.replicaLogs(partitions[0]).values()];
   const config = new LogConfig(view, name, partitions[0].replicas[0]);
   const retentionMs = config.number('retention.ms');
-  const fates = Array.from(view.ledger.notableFates(topic), ({ fate }) => fate);
+  const fates = Array.from(view.ledger.fateRuns(topic), ({ fate }) => fate);
   return {
     id: topic.topicId,
     assignment: partitions.map(({ replicas }) => replicas.join(':')).join(),

@@ -7,6 +7,7 @@ import {
   fill,
   forGroups,
   grow,
+  outrun,
   play,
   read,
   reassign,
@@ -271,6 +272,61 @@ export const fixedPlays: Readonly<Record<string, Play>> = {
     ${commit('h', 1, 'c')}; fault power-off 2; broker start 2; produce c y#; clock advance 1s
     fault power-off 2; broker start 2; explain c-0`,
     { init: forGroups() },
+  ),
+  'ZooKeeper stops last': play('broker stop 1 2 3; zookeeper stop; zookeeper start', { profile: '2.8-zk' }),
+  'a partition never had a leader': play(
+    `broker stop 3; kafka-topics --create --topic c --replica-assignment 3,9; explain c-0; explain c-1`,
+    { profile: '2.8-zk' },
+  ),
+  'segments are small': play(
+    `${configure('b', 'segment.bytes=100')}; produce b x#; produce b y#; ${configure('b', 'retention.bytes=100')}
+    explain b-0; ${configure('a', 'segment.bytes=100,cleanup.policy=compact')}
+    produce a x# --key k --transactional-id pay --end none; produce a y# --key k; explain a-0`,
+    { profile: '3.9-zk', init: forGroups() },
+  ),
+  'too few brokers': play(
+    'kafka-topics --create --topic c; explain; ' +
+      `explain --line "InvalidReplicationFactorException: Replication factor: 2 larger than available brokers: 1."`,
+    { partitions: 0, init: `--brokers 1 ${settings('offsets.topic.replication.factor=2')}` },
+  ),
+  'a group must be moved': play(
+    `produce b x# y# z#; ${commit('g', 1)}; kafka-delete-records --offset-json-file delete-b.json; explain`,
+    { init: forGroups() },
+  ),
+  'producers outrun a throttle': play(
+    `${fill('b')}; ${reassign('move-b.json')} --throttle 1000; ${outrun(20)}; explain b-0`,
+  ),
+  'producers outrun a copy': play(
+    `replication catch-up --rate 1kB; ${fill('b')}; ${reassign('move-b.json')}; ${outrun(20)}; explain b-0`,
+  ),
+  'a fix stops a broker': play(
+    `kafka-topics --create --topic c --replica-assignment 2; broker stop 1; fault lose-disk 2 --dir /a2; explain a-0`,
+    { profile: '2.8-zk', init: settings('log.dirs=/a{id},/b{id}') },
+  ),
+  'a start would lose records': play(
+    `produce a x#; produce b y#; broker stop 3; broker stop 2; broker kill 1; fault lose-disk 1; fault lose-disk 2
+    broker start 3; clock advance 30s; explain`,
+    { profile: '2.8-zk' },
+  ),
+  'a crashed replica leaves the ELR': play(
+    'broker stop 3; broker stop 2; broker kill 1; clock advance 1m; explain a-0',
+  ),
+  'two replicas are behind': play('broker stop 2 3; broker stop 1; broker start 2 3; explain a-0', {
+    profile: '2.8-zk',
+  }),
+  'many leaders are out of reach': play('fault cut 1 clients', { partitions: 7 }),
+  'a loss is all that is left': play('produce b x#; fault power-off 2 3; broker start 2 3; clock advance 6m; explain', {
+    profile: '3.9-zk',
+  }),
+  'a leader has a wrong address': play(
+    'broker stop 2; broker start 2 --broker-config advertised.listeners=PLAINTEXT://nowhere:9093; ' +
+      'clock advance 6m; explain b-0',
+  ),
+  'the minimum is too high': play(`${configure('b', 'min.insync.replicas=3')}; explain b-0`, { profile: '2.8-zk' }),
+  'empty answers use up a throttle': play(
+    `${configure('b', 'leader.replication.throttled.replicas=*')}
+    kafka-configs --alter --broker 2 --add-config leader.replication.throttled.rate=1
+    broker stop 3; ${fill('b')}; broker start 3; explain b-0`,
   ),
   'the cleaner is off': play(`produce b x#; ${configure('b', 'cleanup.policy=compact')}; explain b-0`, {
     profile: '3.9-zk',

@@ -26,6 +26,8 @@ export const eachOf = <T>(items: readonly T[], step: (item: T) => string) => ite
 export const reassign = (file: string) => `kafka-reassign-partitions --execute --reassignment-json-file ${file}`;
 export const fill = (topic: string) =>
   `kafka-producer-perf-test --topic ${topic} --num-records 30 --record-size 100000 --throughput -1`;
+export const outrun = (seconds: number) =>
+  `kafka-producer-perf-test --topic b --num-records ${seconds} --record-size 10000 --throughput 1`;
 export const configure = (topic: string, setting: string) =>
   `kafka-configs --alter --topic ${topic} --add-config ${setting}`;
 

@@ -38,7 +38,7 @@ describe.each(['2.8-zk', '4.3-kraft'])('%s', (profile) => {
       'broker 2 could not write to /var/kafka/data-2 (No space left on device)',
     );
     expect(await runKafkaLab('events')).toContain('broker 2: process exited with an error');
-    expect(await runKafkaLab('explain t-0')).toMatch(/No space left.*fault clear 2.*broker start 2/);
+    expect(await runKafkaLab('explain t-0')).toMatch(/Broker 2 has a full disk.*fault clear 2.*broker start 2/);
     expect(await run('kafka-lab broker start 2', 1)).toContain('is full. Free some space: kafka-lab fault clear 2');
     expect(await runKafkaLab('fault clear', 'broker start 2', 'status')).not.toContain('Fault');
     expect(

@@ -103,4 +103,18 @@ export const changeSentences = {
   'The load can write to at most {0} partitions.': '부하를 줄 수 있는 파티션은 최대 {0}개입니다.',
   'The topic {0} has no load.': '토픽 {0}에는 부하가 없습니다.',
   'A producer writes to {0} while the clock moves.': '시계가 가는 동안 프로듀서가 {0}에 레코드를 씁니다.',
+  'return of broker {0} as the leader': '브로커 {0}의 리더 복귀',
+  'Writes with acks=all wait for {0} in {1}.': '{1}에서 acks=all 쓰기가 {0}{을/를} 기다립니다.',
+  'the producer gets its acknowledgement for offset {0}': '프로듀서가 오프셋 {0}의 성공 응답을 받음',
+  'the producer gets no acknowledgement for offset {0}': '프로듀서가 오프셋 {0}의 성공 응답을 받지 못함',
+  'Only the brokers write to {0}': '{0}에는 브로커만 쓸 수 있습니다',
+  'No leader of {0} answers, so nothing was written. See why: {1}':
+    '{0}의 리더가 응답하지 않아 아무것도 쓰지 않았습니다. 이유 보기: {1}',
+  'The leader of {0} refuses the write: {1}': '{0}의 리더가 쓰기를 거부합니다: {1}',
+  'Sent {0} to {1}. The producer waits for its acknowledgement':
+    '{1}에 {0}{을/를} 보냈습니다. 프로듀서는 성공 응답을 기다립니다',
+  'with acks=all: end at once, and let a later fetch confirm the write':
+    'acks=all일 때: 바로 끝내고, 쓰기 확인은 이후의 fetch에 맡김',
+  'ZooKeeper has stopped.': 'ZooKeeper가 종료되었습니다.',
+  'ZooKeeper is running again.': 'ZooKeeper가 다시 실행 중입니다.',
 } as const;

@@ -91,8 +91,6 @@ export const effectSentences = {
   'The cluster has not noticed the failure of {0} yet.': '클러스터는 아직 {0}의 장애를 감지하지 못했습니다.',
   'The cluster cannot notice the failure of {0} now.': '지금은 클러스터가 {0}의 장애를 감지할 수 없습니다.',
   'The quorum has not elected a new controller yet.': '쿼럼이 아직 새 컨트롤러를 선출하지 않았습니다.',
-  'The ISR still includes {0}, so writes with acks=all wait.':
-    '{0}{이/가} 아직 ISR에 있어서 acks=all 쓰기가 대기합니다.',
   'Not in the cluster yet: {0}.': '{0}{은/는} 아직 클러스터에 합류하지 않았습니다.',
   'Still catching up: {0}.': '{0}{은/는} 아직 리더를 따라잡는 중입니다.',
   'Still shutting down: {0}.': '{0}{은/는} 아직 종료 중입니다.',

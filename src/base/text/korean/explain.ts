@@ -127,18 +127,6 @@ export const explainSentences = {
   '{0}:': '{0}. 그 경위:',
 
   // Why a partition has no leader.
-  'Why it has no leader:': '리더가 없는 이유:',
-  'Broker {0} is the leader, but has missed the new leader epoch:':
-    '브로커 {0}{이/가} 리더이지만 새 리더 에포크를 전달받지 못했습니다:',
-  'Broker {0} is still listed as the leader, but does not answer:':
-    '브로커 {0}{은/는} 아직 리더로 표시되지만 응답하지 않습니다:',
-  'The cluster has not noticed yet, because the session of the broker has not expired.':
-    '브로커의 세션이 아직 만료되지 않아서 클러스터가 감지하지 못했습니다.',
-  'It automatically becomes the leader at {0}, {1}.': '그대로 두면 {0}에 리더가 됩니다({1}).',
-  'Broker {0} automatically becomes the leader at {1}, {2}.': '그대로 두면 {1}에 브로커 {0}{이/가} 리더가 됩니다({2}).',
-  'No other broker takes over automatically.': '그대로 두면 다른 브로커가 이어받지 않습니다.',
-  'It is unknown whether the real cluster has an active controller. The copy has none, so it elects no leader.':
-    '실제 클러스터에 활성 컨트롤러가 있는지는 알 수 없습니다. 사본에는 없어서 리더를 선출하지 않습니다.',
   'Only a general rule matches this line, so the exact cause is unknown.':
     '이 줄에는 일반적인 규칙만 일치하므로 정확한 원인은 알 수 없습니다.',
   'Its offsets have vanished. They are in {0}, but the topic has grown, and brokers now look in {1}.':
@@ -147,34 +135,21 @@ export const explainSentences = {
     '오프셋이 사라질 상황입니다. 오프셋은 {0}에 있지만, 파티션 수가 늘어서 재시작한 브로커는 {1}에서 찾습니다.',
   'No controller is active, and only a controller can elect leaders.':
     '활성 컨트롤러가 없습니다. 리더는 컨트롤러만 선출할 수 있습니다.',
-  'A cancelled reassignment has removed the replica of {0}. While that broker runs, every election fails.':
-    '재할당이 취소되면서 {0}의 레플리카가 삭제되었습니다. 이 브로커가 실행 중이면 모든 리더 선출이 실패합니다.',
   'Alive, but not in sync: {0}. {1}': '살아 있지만 ISR에 없는 레플리카: {0}. {1}',
   'The controller does not elect it, because of {0} ({1}).': '{0}({1}) 때문에 리더로 선출되지 않습니다.',
   'set for the topic': '토픽에 설정한 값',
   "the brokers' value": '브로커 설정',
-  'The partition stays offline until you act.': '그대로 두면 복구되지 않습니다.',
 
   // Why the preferred leader does not lead.
-  'Broker {0} is the preferred leader, but broker {1} leads:':
-    '선호 리더는 브로커 {0}인데 지금은 브로커 {1}{이/가} 리더입니다:',
   '{0}.': '{0}.',
-  'If nothing changes, it will not become the leader.': '지금 상태에서는 기다려도 리더가 되지 않습니다.',
-  'It is in sync. This command makes it the leader now:': 'ISR에 있으므로 다음 명령을 실행하면 바로 리더가 됩니다:',
 
   // Solutions.
-  'Fixes, tested on a copy of this cluster:': '해결 방법(클러스터 사본에서 실행해 본 결과):',
-  'Broker {0} becomes the leader. No record is lost.': '브로커 {0}{이/가} 리더가 됩니다. 유실되는 레코드는 없습니다.',
-  'Broker {0} becomes the leader. Acknowledged records were lost earlier, but no more are lost.':
-    '브로커 {0}{이/가} 리더가 됩니다. 성공 응답을 받은 레코드 일부는 이미 유실되었고, 추가 유실은 없습니다.',
   '{0}, and {1} more': '{0} 외 {1}개',
 
   // Writes.
   'Writes:': '쓰기:',
   'The leader can still take writes in its old epoch. A follower in the new epoch does not copy them.':
     '리더는 이전 에포크로 쓰기를 계속 받을 수 있습니다. 새 에포크를 아는 팔로워는 이 레코드를 복제하지 않습니다.',
-  'Producers wait for a leader. They fail if none answers in time.':
-    '프로듀서는 리더를 기다립니다. 제때 응답하는 리더가 없으면 쓰기가 실패합니다.',
   'They succeed, even with acks=all: the ISR size is {0}, and min.insync.replicas is {1} ({2}).':
     'acks=all을 포함해 모든 쓰기가 성공합니다. ISR의 레플리카는 {0}개이고 min.insync.replicas는 {1}입니다({2}).',
   'The leader refuses acks=all (NOT_ENOUGH_REPLICAS): the ISR size is {0}, but min.insync.replicas is {1} ({2}).':
@@ -200,8 +175,6 @@ export const explainSentences = {
     'ISR이 회복될 때까지는 acks=1로 쓴 레코드도 컨슈머에 보이지 않습니다.',
 
   // Causes outside the partition's leader and ISR.
-  'The controller has not learned that this replica is unavailable.':
-    '이 레플리카를 쓸 수 없다는 사실이 컨트롤러에 전달되지 않았습니다.',
   '{0}, and no controller is active that could notice it': '{0}. 이를 감지할 활성 컨트롤러가 없습니다',
   'A reassignment moves {0} to the replicas {1}.': '{0} 재할당이 진행 중입니다(목표 레플리카: {1}).',
   '{0} Not in sync yet: {1}.': '{0} 아직 동기화되지 않은 레플리카: {1}.',
@@ -235,10 +208,6 @@ export const explainSentences = {
   '{0} The plan has only {1}, so ask again afterwards.':
     '{0} 이 계획에는 {1}만 들어 있으므로 적용한 뒤 다시 확인하세요.',
   '{0} The plan has {1} partitions.': '{0} 이 계획에는 파티션 {1}개가 들어 있습니다.',
-  '{0} without a leader ({1})': '리더가 없는 {0}({1})',
-  '{0} where acks=all fails or waits ({1})': 'acks=all 쓰기가 실패하거나 대기하는 {0}({1})',
-  '{0} with an unfinished move ({1})': '재할당이 끝나지 않은 {0}({1})',
-  '{0} with a replica out of sync ({1})': 'ISR에서 빠진 레플리카가 있는 {0}({1})',
   '{0} recovering only later ({1})': '한참 뒤에야 복구되는 {0}({1})',
   '{0} recovered': '복구된 {0}',
   'Afterwards: {0}.': '그 뒤의 상태: {0}.',
@@ -252,17 +221,76 @@ export const explainSentences = {
     '리더에서 이미 유실된 {0}의 마지막 사본이 삭제됩니다({1}). 실제 클러스터라면 먼저 로그를 복사해 두세요.',
   'Worse than before: {0}.': '전보다 나빠지는 곳: {0}.',
   'Less protected than before: {0} ({1}).': '전보다 보호가 약해지는 곳: {0}({1}).',
-  'In all, this affects {0}.': '전체 영향: {0}.',
-  'Also affected: {0}.': '그 밖의 영향: {0}.',
-  'as above': '위와 같음',
-  '{0} also shows {1}.': '{0} 명령으로 더 볼 수 있는 내용: {1}.',
-  '{0} Cause: {1}. See: {2}': '{0} 원인: {1}. 자세히 보기: {2}',
-  '{0} It ends by itself at {1}. See: {2}': '{0} 그대로 두면 {1}에 끝납니다. 자세히 보기: {2}',
-  '1 more fix': '해결 방법 1개',
-  '{0} more fixes': '해결 방법 {0}개',
-  '1 other problem': '그 밖의 문제 1개',
-  '{0} other problems': '그 밖의 문제 {0}개',
-  'the last command': '마지막 명령',
-  'print more than fits the screen. Without a name, also diagnose up to 20 causes':
-    '화면을 넘더라도 모두 출력합니다. 이름 없이 쓰면 원인도 20개까지 진단합니다',
+  'also print the history, the disks, all fixes and their outcomes': '이력, 디스크, 모든 해결 방법과 그 결과까지 출력',
+  '{0} crashed at {1}': '{0}{이/가} {1}에 비정상 종료됨',
+  '{0} has been frozen since {1}': '{0}{이/가} {1}부터 멈춰 있음',
+  '{0} has been stopped since {1}': '{0}{이/가} {1}부터 정상 종료 상태임',
+  'not running: {0}': '실행 중이 아닌 노드: {0}',
+  'the ISR has {0}, but min.insync.replicas requires {1}': 'ISR에 있는 것은 {0}인데 min.insync.replicas는 {1}임',
+  'the leader waits for {0} in its ISR': '리더가 ISR에 있는 {0}{을/를} 기다림',
+  'the session of broker {0} has not expired yet': '브로커 {0}의 세션이 아직 만료되지 않음',
+  'a cancelled reassignment has removed the replica of {0} from the list':
+    '취소된 재할당이 {0}{을/를} 레플리카 목록에서 뺐음',
+  'there is no other replica that could take over': '리더를 넘겨받을 다른 레플리카가 없음',
+  'after a crash, {0} must leave the ELR, so a clean election waits for {1}':
+    '비정상 종료된 {0}{은/는} ELR에서 빠지므로 클린 선출은 {1}{을/를} 기다림',
+  'unclean elections are on': '언클린 선출은 켜져 있음',
+  'unclean elections are off': '언클린 선출은 꺼져 있음',
+  '{0} run, but are not in sync, and {1}': '{0}{은/는} 모두 실행 중이지만 ISR에 없고, {1}',
+  '{0} runs, but is not in sync, and {1}': '{0}{은/는} 실행 중이지만 ISR에 없고, {1}',
+  'the quorum has no majority, so no leader or ISR can change': '쿼럼이 과반수를 잃어 리더와 ISR을 바꿀 수 없음',
+  'without ZooKeeper, no leader or ISR can change': 'ZooKeeper 없이는 리더와 ISR을 바꿀 수 없음',
+  'the copy has no active controller. It is unknown whether the real cluster has one':
+    '사본에는 활성 컨트롤러가 없음. 실제 클러스터에 있는지는 알 수 없음',
+  'no controller is active, so no leader or ISR can change': '활성 컨트롤러가 없어 리더와 ISR을 바꿀 수 없음',
+  '{0} does not answer, so its producers and consumers wait.':
+    '{0}{이/가} 응답하지 않아 프로듀서와 컨슈머가 기다립니다.',
+  '{0} has no leader, so its producers and consumers wait.': '{0}에 리더가 없어 프로듀서와 컨슈머가 기다립니다.',
+  '{0} refuses writes with acks=all.': '{0}{이/가} acks=all 쓰기를 거부합니다.',
+  'Writes to {0} with acks=all wait.': '{0}에 대한 acks=all 쓰기가 대기합니다.',
+  '{0} has only {1} of {2} replicas in sync.': '{0}의 레플리카 {2}개 중 {1}개만 ISR에 있습니다.',
+  'no leader': '리더 없음',
+  'leader does not answer': '리더 응답 없음',
+  'acks=all fails or waits': 'acks=all 실패 또는 대기',
+  'unfinished reassignment': '재할당 미완료',
+  'replica out of sync': 'ISR에서 빠진 레플리카',
+  '{0} in {1} ({2})': '{1}에서 {0}({2})',
+  'Meanwhile: {0}.': '그동안의 상태: {0}.',
+  Why: '이유',
+  Also: '그 밖에',
+  'In all, this affects: {0}.': '전체 영향: {0}.',
+  'Without a fix: broker {0} leads in {1}': '그대로 두면: {1} 뒤에 브로커 {0}{이/가} 리더가 됨',
+  'Without a fix: it ends in {0}': '그대로 두면: {0} 뒤에 끝남',
+  'Without a fix: it leads again in {0}': '그대로 두면: {0} 뒤에 다시 리더가 됨',
+  'It does not end by itself.': '저절로 끝나지 않습니다.',
+  'Its commands are long. See them: {0}': '명령이 깁니다. 전체 보기: {0}',
+  'Fix that loses {0}: {1}': '유실이 있는 해결 방법({0} 유실): {1}',
+  'Fix that can lose records: {0}': '유실 위험이 있는 해결 방법: {0}',
+  'Fix: {0}': '해결 방법: {0}',
+  'Fix without a further loss: {0}': '추가 유실이 없는 해결 방법: {0}',
+  'Fix without a loss: {0}': '유실이 없는 해결 방법: {0}',
+  'Fix: an election makes it the leader of {0}': '해결 방법: 선출로 {0}의 리더를 되돌림',
+  'writes work again': '쓰기가 다시 동작함',
+  'the replicas are in sync again': '레플리카가 다시 동기화됨',
+  'the reassignment ends': '재할당이 끝남',
+  'the problem ends': '문제가 사라짐',
+  'broker {0} leads': '브로커 {0}{이/가} 리더가 됨',
+  '{0} after {1}': '{1} 뒤에 {0}',
+  'The copy cannot know how many acknowledged records it loses.':
+    '성공 응답을 받은 레코드가 몇 개 유실되는지는 사본에서 알 수 없습니다.',
+  'That broker has all committed records, unless its disk has lost some.':
+    '디스크에서 유실되지 않았다면, 이 브로커에는 커밋된 레코드가 전부 있습니다.',
+  'Other partitions lose {0}.': '다른 파티션에서 {0}{이/가} 유실됩니다.',
+  'More notes ({0}) and details: {1}': '참고 사항 {0}개와 세부 정보: {1}',
+  'The preferred leader runs, but does not lead {0}.': '선호 리더가 실행 중이지만 리더가 아닙니다: {0}.',
+  'History and other fixes: {0}': '이력과 다른 해결 방법: {0}',
+  'The last command and its effects: {0}': '마지막 명령과 그 영향: {0}',
+  'Every partition of {0} has a leader and a full ISR.':
+    '{0}의 모든 파티션에 리더가 있고, 모든 레플리카가 ISR에 있습니다.',
+  'Settings, replicas and other fixes: {0}': '설정, 레플리카, 다른 해결 방법: {0}',
+  '{0} has a leader and a full ISR.': '{0}에 리더가 있고, 모든 레플리카가 ISR에 있습니다.',
+  'History, disks and other fixes: {0}': '이력, 디스크, 다른 해결 방법: {0}',
+  'Who can lead:': '리더가 될 수 있는 브로커:',
+  'Careful: broker {0} lacks {1} ({2}), and may lead when it returns.':
+    '주의: 브로커 {0}에는 {1}{이/가} 없는데({2}), 돌아오면 리더가 될 수 있습니다.',
 } as const;

@@ -15,12 +15,8 @@ export const findingSentences = {
     '{0} 토픽에는 {1}{이/가} 있습니다. --if-not-exists를 붙여도 토픽은 바뀌지 않습니다.',
 
   // Writes and commits that fail.
-  '{0} has no leader.': '{0}에 리더가 없습니다.',
   'Broker {0} leads {1}, but has missed its new leader epoch.':
     '{1}의 리더인 브로커 {0}{이/가} 새 리더 에포크를 전달받지 못했습니다.',
-  'Broker {0} leads {1}, but does not answer.': '{1}의 리더인 브로커 {0}{이/가} 응답하지 않습니다.',
-  'Writes to {0} with acks=all wait. Still in the ISR, but not keeping up: {1}.':
-    '{0}의 acks=all 쓰기가 대기합니다. ISR에 남아 있지만 리더를 따라가지 못하는 팔로워: {1}.',
   'Records whose key belongs to {0} fail. Records without a key go to the partitions that have a leader.':
     '키가 있는 레코드는 파티션이 정해져 있으므로, {0}에 속하는 키의 레코드는 실패합니다. 키가 없는 레코드는 리더가 있는 파티션으로 갑니다.',
 
@@ -98,8 +94,6 @@ export const findingSentences = {
   '{0} has lost {1} after an acknowledgement: {2}.': '{0}에서 성공 응답을 받은 {1}{이/가} 유실되었습니다: {2}.',
 
   // Preferred leaders that do not lead.
-  'The preferred leader runs, but does not lead in {0}:':
-    '{0}에서는 선호 리더가 실행 중이지만 다른 브로커가 리더입니다:',
   'It must first return to the ISR of {0}.': '{0}에서는 선호 리더가 먼저 ISR에 복귀해야 합니다.',
   'The controller does not move leaders back, because of {0}.':
     '{0} 설정 때문에 컨트롤러가 리더를 자동으로 되돌리지 않습니다.',
@@ -108,13 +102,10 @@ export const findingSentences = {
   'The controller moves no leader back while a reassignment runs, here that of {0}.':
     '재할당이 진행 중이면 컨트롤러는 어떤 리더도 되돌리지 않습니다. 지금은 {0}의 재할당이 진행 중입니다.',
   '{0} It skips a broker whose imbalance is not above {1}.': '{0} 불균형 비율이 {1} 이하인 브로커는 건너뜁니다.',
-  'Without a command, it leads from {0} on.': '그대로 두면 {0}에 선호 리더로 돌아갑니다.',
   'On a copy, a replica was still copying at {0}. The trial has not looked further.':
     '사본에서는 {0}에도 레플리카가 복제를 끝내지 못했습니다. 그 이후는 확인하지 않았습니다.',
   'On a copy, waiting has not made it the leader of {0}.':
     '사본에서 기다려 보아도 선호 리더로 돌아가지 않은 파티션: {0}',
-  'An election makes it the leader of {0} now, tested on a copy:':
-    '다음 명령으로 {0}의 리더를 바로 되돌릴 수 있습니다(사본에서 확인):',
 
   // Replicas on brokers that are gone.
   '{0} is assigned to {1}, which this cluster does not have':
@@ -128,19 +119,10 @@ export const findingSentences = {
 
   // Predictions and repairs.
   '{0}. A throttle also limits {1}': '{0}. {1}에도 스로틀이 걸려 있습니다',
-  'a throttle will limit how fast {0} can catch up':
-    '{0}{이/가} 복제를 재개해도 스로틀 때문에 따라잡는 속도가 제한됩니다',
-  'No cause now, but it would bring the failure back: {0}.':
-    '지금의 원인은 아니지만, 그대로 두면 장애가 재발합니다: {0}.',
-  'You can wait: it ends by itself at {0}. A fix ends it sooner.':
-    '기다려도 됩니다. 그대로 두면 {0}에 끝납니다. 아래 방법을 쓰면 더 빨리 끝납니다.',
-  'It ends by itself at {0}.': '그대로 두면 {0}에 끝납니다.',
   'It is in sync, but a preferred election has failed on a copy of this cluster.':
     'ISR에는 있지만, 이 클러스터의 사본에서 선호 리더 선출을 실행해 보니 실패했습니다.',
   'The controller may elect it, because of {0} ({1}).':
     '{0} 설정({1})에 따라 컨트롤러가 이 브로커를 선출할 수 있습니다.',
-  'Broker {0} answers again at {1}.': '브로커 {0}{은/는} {1}부터 다시 응답합니다.',
-  'Broker {0} becomes the leader. {1}': '브로커 {0}{이/가} 리더가 됩니다. {1}',
   'You lose {0} ({1} acknowledged): {2}.': '{0}{이/가} 유실됩니다(성공 응답을 받은 것 {1}개): {2}.',
   'These groups lose commits or their state: {0}.': '커밋이나 상태를 잃는 그룹: {0}.',
   'These transactional ids lose their latest state: {0}.': '최근 상태를 잃는 트랜잭션 ID: {0}.',
@@ -148,32 +130,17 @@ export const findingSentences = {
   // Causes that a trial has tested, and their repairs.
   "A broker's id has changed: {0}.": '브로커 ID가 바뀌었습니다: {0}',
   '{0} cannot reach broker {1}: {2}.': '{0}: 브로커 {1}에 접속할 수 없습니다({2}).',
-  'Cause, proved on a copy: {0}.': '사본에서 확인한 원인: {0}',
   'The forecasts leave out pending commands. The next one is: {0}':
     '예약된 명령은 예측에 반영하지 않았습니다. 다음 예약 명령: {0}',
-  'Cause, as the state shows: {0}.': '현재 상태에 드러난 원인: {0}',
-  'Possible cause, not proved: {0}.': '가능한 원인(확인되지 않음): {0}',
-  'kafka-lab has found no cause.': 'kafka-lab은 원인을 찾지 못했습니다.',
-  'A fix that can lose records, tested on a copy: {0}': '사본에서 확인했지만 레코드를 잃을 수 있는 방법: {0}',
-  'A fix that loses no record, tested on a copy: {0}': '사본에서 확인한, 레코드를 잃지 않는 방법: {0}',
-  'Without a command, broker {0} leads from {1} on.': '그대로 두면 {1}부터 브로커 {0}{이/가} 리더입니다.',
-  'But other partitions lose {0}.': '다만 다른 파티션에서 {0}{을/를} 잃습니다.',
-  'It loses {0}.': '이 방법을 쓰면 {0}{을/를} 잃습니다.',
-  'It takes {0} offline.': '이 방법을 쓰면 {0}{이/가} 오프라인이 됩니다.',
-  'A safe fix, tested on a copy: {0}': '사본에서 확인한 안전한 방법: {0}',
-  'Remove the cause.': '원인을 없앱니다.',
-  'What fails now:': '지금 실패하는 것:',
   'kafka-lab finds no cause in this cluster now. It may have ended, or be in the client.':
     '지금 이 클러스터에서는 원인을 찾지 못했습니다. 이미 사라졌거나 클라이언트 쪽 문제일 수 있습니다.',
   'In general:': '일반적으로는:',
-  'Why the ISR is not full:': 'ISR에 빠진 레플리카가 있는 이유:',
   'On {0}, the disk has no record of this partition.': '{0}의 디스크에는 이 파티션의 레코드가 없습니다.',
   'Last in the ISR: {0}.': '마지막까지 ISR에 있던 것: {0}.',
   'The copy does not know which records the real disks have.': '사본은 실제 디스크에 어떤 레코드가 있는지 모릅니다.',
   'No disk has all committed records, so every leader lacks some.':
     '커밋된 레코드가 모두 남아 있는 디스크가 없어서, 어느 브로커가 리더가 되어도 일부가 빠집니다.',
   'Every replica has all committed records.': '모든 레플리카에 커밋된 레코드가 전부 있습니다.',
-  'They fail, and the deletion has not ended.': '쓰기는 실패하고, 삭제는 아직 끝나지 않았습니다.',
   'Add brokers.': '브로커를 추가합니다.',
   'Change the settings of the brokers.': '브로커 설정을 바꿉니다.',
   'Lower min.insync.replicas.': 'min.insync.replicas를 낮춥니다.',
@@ -182,7 +149,6 @@ export const findingSentences = {
   '{0} is cut off from {1}': '{0}{과/와} {1} 사이의 연결이 끊김',
   'all others': '나머지 전체',
   '{0} has a full disk': '{0}의 디스크가 가득 참',
-  '{0}, so the quorum has no majority': '{0}. 그래서 쿼럼이 과반수를 잃음',
   '{0} could not start: {2} (kafka-lab log {1})': '{0}{이/가} 시작에 실패함: {2}(kafka-lab log {1})',
   '{0} is frozen': '{0}{이/가} 멈춰 있음',
   '{0} is cut off': '{0}의 연결이 끊김',
@@ -191,9 +157,6 @@ export const findingSentences = {
   'the replication factor is {0}, so the ISR never reaches min.insync.replicas={1}':
     '복제 계수가 {0}뿐이어서 ISR이 최솟값(min.insync.replicas={1})을 채울 수 없음',
   '{0} does not fit {1}': '{0} 설정이 {1}에 맞지 않음',
-  'The leader refuses acks=all: the ISR of {0} has {1}, but min.insync.replicas requires {2}.':
-    '리더가 acks=all 쓰기를 거부합니다. {0}의 ISR에 있는 것은 {1}인데, min.insync.replicas는 {2}입니다.',
-  'The cause for {0}:': '{0}의 원인:',
   '{0} The topic exists, and keeps its replicas: {1}':
     '{0} 토픽이 이미 있어서 파일을 고쳐도 레플리카는 그대로입니다: {1}',
   'No controller can be elected, because these lack controller.quorum.voters: {0}. A static quorum needs it.':
@@ -212,9 +175,6 @@ export const findingSentences = {
     '브로커 {0}{은/는} 클라이언트에는 응답하지만, 링크가 끊겨서 하트비트가 전달되지 않습니다. {1}',
   'The text names only dead brokers, but one has answered. The copy assumes a running broker {0}.':
     '출력에는 죽은 브로커만 나오지만 응답한 브로커가 있었습니다. 사본은 브로커 {0}{이/가} 실행 중이라고 가정합니다.',
-  'It has only one replica, so no other broker can take over.':
-    '레플리카가 하나뿐이라서 다른 브로커가 대신할 수 없습니다.',
-  'Alive, but not in sync: {0}.': '살아 있지만 ISR에 없는 것: {0}.',
   '{0} replicas need as many brokers, but the cluster has {1}.':
     '레플리카 {0}개에는 같은 수의 브로커가 필요한데, 클러스터에 있는 것은 {1}입니다.',
   'There is no topic {0}.': '{0} 토픽이 없습니다.',
@@ -233,7 +193,6 @@ export const findingSentences = {
   'Nothing is removed, because of {0}.': '{0} 설정 때문에 아무것도 삭제되지 않습니다.',
   "Retention counts from the producer's timestamp, here {0}, and not from the write.":
     '보존 기간은 기록한 시각이 아니라 프로듀서가 지정한 타임스탬프({0})부터 계산합니다.',
-  'The log starts at offset {0}.': '로그는 오프셋 {0}에서 시작합니다.',
   'The records before offset {0} were deleted, last at {1} ({2}).':
     '오프셋 {0} 이전의 레코드는 삭제되었습니다. 마지막 삭제는 {1}에 있었습니다({2}).',
   'The log has {0} bytes, which exceeds retention.bytes={1}.':
@@ -266,11 +225,7 @@ export const findingSentences = {
   'Its own settings:': '토픽에 지정한 설정:',
   "It has no settings of its own, so the brokers' values apply.":
     '토픽에 지정한 설정이 없어서 브로커의 값이 적용됩니다.',
-  'Partitions with problems:': '문제가 있는 파티션:',
   'Every partition has a leader and a full ISR.': '모든 파티션에 리더가 있고, 모든 레플리카가 ISR에 있습니다.',
-  'Note: {0}. After its restart it is not in the ELR, so a clean election waits for {1}.':
-    '참고: {0}. 이 브로커는 재시작하면 ELR에서 빠지므로, 클린 선출을 하려면 {1}{이/가} 돌아와야 합니다.',
-  'The ISR of {0} lacks replica {1}: {2}.': '{0}의 ISR에 레플리카 {1}{이/가} 빠져 있습니다: {2}.',
   'Replicas:': '레플리카:',
   'Broker {0} in rack {1}': '브로커 {0}(랙 {1})',
   '{0} leads {1}. Its partitions: {2}': '{0}: 리더 {1}개, 보유 파티션 {2}',
@@ -292,7 +247,6 @@ export const findingSentences = {
   'There is no cluster here. To explain an error of another cluster: kafka-lab explain --line "MESSAGE"':
     '여기에는 클러스터가 없습니다. 다른 클러스터의 오류 설명 보기: kafka-lab explain --line "MESSAGE"',
   'kafka-lab finds nothing that fails now.': '지금 발견된 문제는 없습니다.',
-  'Other problems:': '그 밖의 문제:',
   '... and {0} more of this kind': '... 같은 종류의 문제가 {0}개 더 있습니다',
   'See: kafka-lab log {0} --level ERROR': '자세히 보기: kafka-lab log {0} --level ERROR',
   'A start of a node has failed. {0}': '노드가 시작에 실패했습니다. {0}',
@@ -300,14 +254,11 @@ export const findingSentences = {
   'The cluster lacks {0}.': '{0}{이/가} 클러스터에서 빠져 있습니다.',
   'Move the group to the first offset that it has not read. The missing records do not return.':
     '그룹을 아직 읽지 않은 첫 오프셋으로 옮깁니다. 사라진 레코드는 돌아오지 않습니다.',
-  'Each fix was tested alone. Apply one, and then ask again.':
-    '각 방법은 따로 확인한 것입니다. 하나를 적용한 뒤 다시 확인하세요.',
   'Its disk has the id {0}. To keep the records, use that id again. Kafka says: {1}':
     '디스크에 저장된 ID는 {0}입니다. 레코드를 보존하려면 이 ID로 되돌리세요. Kafka의 메시지: {1}',
   '{0}. Containers and clients outside them usually need separate listeners':
     '{0}. 보통 컨테이너 안과 밖의 클라이언트에는 리스너가 따로 필요합니다',
   'broker {0} has started, but is still catching up': '브로커 {0}{이/가} 시작됐지만 아직 따라잡는 중',
-  'Started, but still catching up: {0}.': '시작됐지만 아직 따라잡는 중: {0}.',
   'Broker {0} needs at least {1} more to catch up.': '브로커 {0}{이/가} 리더를 따라잡으려면 최소 {1} 더 걸립니다.',
   'A broker that starts needs {0} to catch up.': '브로커를 시작하면 따라잡는 데 {0} 걸립니다.',
 } as const;

@@ -12,7 +12,6 @@ export const toolReasonSentences = {
   '{0} has no leader, because no replica that may be elected is available':
     '{0}에 리더가 없습니다. 선출 대상인 레플리카를 모두 쓸 수 없기 때문입니다',
   "the controller's value": '컨트롤러 설정',
-  'In short:': '요약:',
   'This also fails now. It may not be the cause of the line:':
     '지금 다음 장애도 있습니다. 이 줄의 원인은 아닐 수 있습니다:',
   'Another fix may keep the records: {0}': '레코드를 보존하는 다른 방법이 있을 수 있습니다: {0}',

@@ -78,10 +78,6 @@ export const verdictSentences = {
   'The copy does not know which broker was last in the ISR.': 'ISR에 마지막까지 남은 브로커는 사본에서 알 수 없습니다.',
   'Only {0} can lead without losing committed records.':
     '커밋된 레코드를 잃지 않고 리더가 될 수 있는 것은 {0}뿐입니다.',
-  'Broker {0} becomes the leader. This may lose acknowledged records. The copy cannot know how many.':
-    '브로커 {0}{이/가} 리더가 됩니다. ack를 받은 레코드가 유실될 수 있습니다. 몇 개인지는 사본에서 알 수 없습니다.',
-  'Broker {0} becomes the leader. It has all committed records, unless its disk has lost some.':
-    '브로커 {0}{이/가} 리더가 됩니다. 디스크에서 유실되지 않았다면 커밋된 레코드가 모두 있습니다.',
   'the value in this copy': '이 사본의 값',
   'assumed, not read': '읽지 못해 가정한 값',
   '{0} (assumed)': '{0} (가정)',

@@ -15,7 +15,6 @@ export const zooKeeperFailureSentences = {
     '{0}. ZooKeeper 없이는 어떤 변경도 안전하지 않으므로, 리허설을 하려면 ZooKeeper가 정상이어야 합니다.',
   '{0} lets ZooKeeper fail. --real cannot do that':
     '{0}에는 ZooKeeper 장애가 있습니다. --real은 이 장애를 지원하지 않습니다',
-  'No controller can elect leaders without ZooKeeper.': 'ZooKeeper가 없으면 컨트롤러가 리더를 선출할 수 없습니다.',
   '{0}, and the cluster cannot notice it without ZooKeeper': '{0}. ZooKeeper가 없어 클러스터가 알아차리지 못합니다',
   'the process of ZooKeeper': 'ZooKeeper 프로세스',
   'zookeeper outage': 'ZooKeeper 장애',

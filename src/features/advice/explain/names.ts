@@ -1,4 +1,4 @@
-import { parsePartitionName } from '../../../base/protocol/topicPartition';
+import { parsePartitionName, partitionText } from '../../../base/protocol/topicPartition';
 import { printEnvelope } from '../../../base/text/envelope';
 import { isKorean, nameInKoreanQuery } from '../../../base/text/korean/queries';
 import { english, type Phrase } from '../../../base/text/phrase';
@@ -14,6 +14,7 @@ import { userLanguage } from '../../common/command/language';
 import { inEnglish } from '../../common/command/printing/claimData';
 import { explainBroker } from './cluster/brokerPage';
 import { explainCluster } from './cluster/clusterPage';
+import { displacedLeaders } from './cluster/displacedLeaders';
 import { explainGroup, findGroup } from './cluster/group';
 import { explainTopic } from './cluster/topic';
 import { coordinatorSymptom } from './diagnosis/symptoms';
@@ -185,15 +186,16 @@ async function explainName(context: CliContext, name: string, options: NameOptio
   });
 }
 
-async function showPartition(context: CliContext, name: string, { format, lang }: ExplainOptions): Promise<void> {
+async function showPartition(context: CliContext, name: string, options: ExplainOptions): Promise<void> {
+  const { format, lang, all: isWhole = false } = options;
   const printer = await ExplainPrinter.open(context, lang);
-  const answer = await explainPartition(
-    context,
-    parsePartitionName(name)!,
-    format === 'json' ? english : printer.translate,
-  );
-  if (format === 'json') printEnvelope(context.print, 'explain', inEnglish(answer));
-  else printPartition(printer, answer);
+  const translate = format === 'json' ? english : printer.translate;
+  const answer = await explainPartition(context, parsePartitionName(name)!, translate, options);
+  if (format === 'json') return printEnvelope(context.print, 'explain', inEnglish(answer));
+  const needsTrials = isWhole || answer.diagnoses.length === 0;
+  const displaced =
+    answer.preferred && (await displacedLeaders(context, (each) => partitionText(each) === name, needsTrials));
+  return context.open().read((view) => printPartition(printer, view, answer, { isWhole, displaced }));
 }
 
 function partitionExists(context: CliContext, name: string): boolean {

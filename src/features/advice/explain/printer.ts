@@ -3,17 +3,22 @@ import { translatorFor } from '../../../base/text/language';
 import { markdownLines } from '../../../base/text/markdownLines';
 import { loadPaint, type Paint } from '../../../base/text/paint';
 import type { Phrase, Translator } from '../../../base/text/phrase';
+import { english } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
 import type { ClusterEvent } from '../../../sim/model/event';
 import { causePhrase } from '../../../sim/story/causeText';
 import type { CliContext } from '../../common/command/context';
 import { ShownCommands } from '../../common/command/hints/shownCommands';
 import { userLanguage } from '../../common/command/language';
+import type { Canvas } from '../../common/command/printing/canvas';
 import { proseColumns } from '../../common/command/printing/proseColumns';
-import { freeRows, scrollsAway } from '../../common/command/printing/scrolling';
+import { freeRows } from '../../common/command/printing/scrolling';
 import { CauseHeadings } from '../../views/status/causeHeadings';
 
 const minColumns = 40;
+
+/** The number of spaces before the lines of a block. */
+export const blockIndent = 4;
 
 /** A row of a table: a label and its text. */
 export interface Row {
@@ -23,13 +28,17 @@ export interface Row {
   readonly isPlainText?: boolean;
 }
 
-/** A cause and its best fix need about this many rows. In a lower window, scrolling is better than losing the fix. */
+/** A failure and its best fix need about this many rows. In a lower window, scrolling is better than losing the fix. */
 const minPageRows = 14;
+
+/** A pipe has no height. An answer there is as long as on a terminal of 24 rows, beside its two prompts. */
+const rowsInPipe = 22;
 
 /** Prints explanations for people, in lines that fit the terminal. */
 export class ExplainPrinter {
   private readonly shown = new ShownCommands();
   private rowCount = 0;
+  private needsGap = false;
   /** Of the events that were printed since the last heading. */
   private causeHeadings: CauseHeadings | undefined;
 
@@ -55,7 +64,34 @@ export class ExplainPrinter {
     this.printWholeLine('');
   }
 
+  /** The next line begins a block. It gets a blank line above it, unless it is the first one. */
+  beginBlock(title?: Phrase): void {
+    this.needsGap = this.rowCount > 0;
+    if (title) this.printPainted(title, 'heading');
+  }
+
+  printPainted(text: Phrase, tone: keyof Paint, indent = 0): void {
+    this.causeHeadings = undefined;
+    for (const row of this.rowsOfText(text, indent)) this.printWholeLine(this.paint[tone](row));
+  }
+
+  /** Prints a clause, such as "broker 1 is frozen", as a sentence. */
+  printClause(clause: Phrase, indent: number): void {
+    const text = this.translate(clause);
+    // A Korean sentence has no capital, and the name of a setting or a partition keeps its case.
+    const hasCapital = text === english(clause) && /^[a-z]+ /.test(text);
+    this.printText(`${hasCapital ? text.charAt(0).toUpperCase() + text.slice(1) : text}.`, indent);
+  }
+
+  get canvas(): Canvas {
+    return { paint: this.paint, translate: this.translate, columns: this.columns };
+  }
+
   printWholeLine(line: string): void {
+    if (this.needsGap) {
+      this.needsGap = false;
+      this.printBlankLine();
+    }
     this.rowCount++;
     if (!this.isSilent) this.context.out(line);
   }
@@ -64,6 +100,7 @@ export class ExplainPrinter {
   rowsOf(print: (printer: ExplainPrinter) => void): number {
     const silent = new ExplainPrinter(this.context, this.paint, this.translate, this.columns, /* isSilent */ true);
     silent.rowCount = this.rowCount;
+    silent.needsGap = this.needsGap;
     print(silent);
     return silent.rowCount - this.rowCount;
   }
@@ -75,16 +112,17 @@ export class ExplainPrinter {
     print: (printer: ExplainPrinter, detail: Detail) => void,
   ): Detail {
     let detail = whole;
+    const rows = Number.isFinite(this.rowsLeft) ? this.rowsLeft : rowsInPipe - this.rowCount;
     for (const cut of cuts) {
-      if (this.rowsOf((silent) => print(silent, detail)) <= this.rowsLeft) break;
+      if (this.rowsOf((silent) => print(silent, detail)) <= rows) break;
       detail = { ...detail, ...cut };
     }
     return detail;
   }
 
-  /** Whether the first line has left the screen when the prompt returns. */
-  get hasScrolled(): boolean {
-    return scrollsAway(this.context, this.rowCount);
+  /** Whether the window has fewer than 24 rows, as in the web app. */
+  get isLow(): boolean {
+    return freeRows(this.context) < rowsInPipe;
   }
 
   /** The rows that are left on the screen. Infinite in a pipe. */
@@ -102,8 +140,13 @@ export class ExplainPrinter {
 
   /** Prints plain text. Each line is indented by `indent` blanks, and continuation lines by two more. */
   printText(text: Phrase, indent = 0): void {
-    for (const [index, line] of wrapWords(this.translate(text), this.columns - indent - 2).entries())
-      this.printWholeLine(' '.repeat(index === 0 ? indent : indent + 2) + line);
+    for (const row of this.rowsOfText(text, indent)) this.printWholeLine(row);
+  }
+
+  private rowsOfText(phrase: Phrase, indent: number): readonly string[] {
+    const text = this.translate(phrase);
+    const lines = displayWidth(text) <= this.columns - indent ? [text] : wrapWords(text, this.columns - indent - 2);
+    return lines.map((line, index) => ' '.repeat(index === 0 ? indent : indent + 2) + line);
   }
 
   /**

@@ -156,7 +156,7 @@ class HarmSearch {
     const { view } = this;
     const topic = view.topic(name);
     if (!topic || view.ledger.lostCounts((each) => each === name).size === 0) return undefined;
-    for (const { fate, lostBy } of view.ledger.notableFates(topic)) {
+    for (const { fate, lostBy } of view.ledger.fateRuns(topic)) {
       if (fate !== 'lost' || !lostBy || lostBy.record < this.firstOffset) continue;
       const { cause } = lostBy;
       const after = isByCommand(cause) ? undefined : this.preparations.findLast(({ offset }) => offset < lostBy.record);

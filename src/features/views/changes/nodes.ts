@@ -6,7 +6,7 @@ import { isOpenToClients } from '../../../sim/model/linkedNodes';
 import { addressText } from '../../../sim/model/listeners';
 import { isBroker, isConsideredAlive, servingBrokerIds } from '../../../sim/model/liveness';
 import type { ClusterView } from '../../../sim/model/turn';
-import { zooKeeperOutage } from '../../../sim/model/zooKeeperState';
+import { isZooKeeperStopped, zooKeeperOutage } from '../../../sim/model/zooKeeperState';
 import { clientLocation } from '../../../storage/sessions/clientPlace';
 import type { Downtime } from './downtimes';
 import { type Finding, sentences } from './finding';
@@ -87,6 +87,8 @@ export function nodeFindings(
     const fact: Phrase = [nodes.length === 1 ? forOne : forSeveral, nodesPhrase(nodes)];
     findings.push({ text: sentences(fact, namesAddresses && addressAdvice(view)) });
   }
+  if (after.isZooKeeperOff && !before.isZooKeeperOff) findings.push({ text: ['ZooKeeper has stopped.'] });
+  if (before.isZooKeeperOff && !isZooKeeperStopped(view)) findings.push({ text: ['ZooKeeper is running again.'] });
   return findings;
 }
 

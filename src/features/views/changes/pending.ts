@@ -1,16 +1,20 @@
+import { byRules } from '../../../base/orderedRules';
+import { partitionText } from '../../../base/protocol/topicPartition';
 import { durationPhrase } from '../../../base/text/durations';
 import type { Sentence } from '../../../base/text/korean/sentences';
-import { offering, type Phrase } from '../../../base/text/phrase';
+import { offering, type Phrase, somePartitions } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
 import type { DueCause } from '../../../sim/model/causes';
 import { noLeader } from '../../../sim/model/cluster';
 import { copyEndMs } from '../../../sim/model/copyRate';
 import { canCatchUp, isBroker, isDownWithSession } from '../../../sim/model/liveness';
+import { isInternalTopic } from '../../../sim/model/topicNames';
 import type { ClusterView, DueEvent } from '../../../sim/model/turn';
 import { reachesBroker } from '../../../sim/model/wrongAddresses';
 import { dueEvents } from '../../../sim/timers/dueEvents';
 import type { ClockMode } from '../../../storage/sessions/clock';
 import { suggested } from '../../common/command/hints/suggestedCommand';
+import { hangingFollowers } from '../../common/obstacles/blockedWrites';
 import type { Finding } from './finding';
 import { nodesPhrase } from './nodes';
 
@@ -23,7 +27,7 @@ type TimerKind = DueCause['rule'];
 const awaitedTimers: Readonly<Partial<Record<TimerKind, Sentence>>> = {
   'session-expired': 'The cluster has not noticed the failure of {0} yet.',
   'controller-lost': 'The quorum has not elected a new controller yet.',
-  'fell-behind': 'The ISR still includes {0}, so writes with acks=all wait.',
+  'fell-behind': 'Writes with acks=all wait for {0} in {1}.',
   'came-up': 'Not in the cluster yet: {0}.',
   'caught-up': 'Still catching up: {0}.',
   'shutdown-timed-out': 'Still shutting down: {0}.',
@@ -83,7 +87,23 @@ function awaitedFinding(view: ClusterView, timers: readonly DueEvent[]): Finding
     const text: Phrase = ['Still copying: {0}, for at least {1} more.', nodesPhrase(distinct), durationPhrase(copyMs)];
     return { text, tone: 'warning' };
   }
-  return { text: [awaitedTimers[timers[0]!.cause.rule]!, nodesPhrase(distinct)], tone: 'warning' };
+  const { rule } = timers[0]!.cause;
+  const held = rule === 'fell-behind' ? [heldPartitions(view, distinct)] : [];
+  return { text: [awaitedTimers[rule]!, nodesPhrase(distinct), ...held], tone: 'warning' };
+}
+
+/** The partitions in which these brokers are in the ISR, but do not keep up. The user's come first. */
+function heldPartitions(view: ClusterView, brokers: readonly { readonly id: number }[]): Phrase {
+  const followed = brokers.flatMap(({ id }) =>
+    [...view.partitionsOnBroker(id)]
+      .flat()
+      .filter(({ leader, isr }) => leader !== noLeader && leader !== id && isr.includes(id)),
+  );
+  const hanging = followed.filter((each) => brokers.some(({ id }) => hangingFollowers(view, each).includes(id)));
+  // A follower on a slow link can fall behind although it still fetches.
+  const sorted = (hanging.length > 0 ? hanging : followed).toSorted(byRules(({ topic }) => isInternalTopic(topic)));
+  const names = [...new Set(sorted.map(partitionText))];
+  return somePartitions(names.length, names[0] ?? '');
 }
 
 function waitAdvice(waitMs: number | undefined, clockMode: ClockMode): Phrase {

@@ -3,6 +3,7 @@ import { isBroker, isConsideredAlive, isSameIncarnation } from '../../../sim/mod
 import type { LossesByEpoch } from '../../../sim/model/lossesByEpoch';
 import type { RecordType } from '../../../sim/model/records';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
+import { isZooKeeperStopped, zooKeeperOutage } from '../../../sim/model/zooKeeperState';
 import type { ClockMode } from '../../../storage/sessions/clock';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { type TopicState, topicStateOf } from './partitionChanges';
@@ -29,6 +30,8 @@ export interface ClusterState extends LossState {
   /** Undefined if no controller can decide. */
   readonly controllerId: number | undefined;
   readonly faultCount: number;
+  /** ZooKeeper has stopped while no broker used it. The history has no event for that. */
+  readonly isZooKeeperOff: boolean;
   /** The brokers that have neither a session nor the process that had it. */
   readonly goneIds: readonly number[];
   readonly topics: readonly TopicState[];
@@ -61,6 +64,7 @@ export function clusterStateOf(session: ClusterSession, before?: ClusterState): 
     nodes: view.nodes(),
     controllerId: view.controller.isAvailable(view) ? view.activeController().id : undefined,
     faultCount: view.faults().length,
+    isZooKeeperOff: isZooKeeperStopped(view) && !zooKeeperOutage(view),
     goneIds,
     topics:
       before && before.goneIds.join() === goneIds.join() && hasSamePartitions(view, before)

@@ -7,7 +7,6 @@ import type { Topic } from '../../../sim/model/cluster';
 import {
   DamagedRecords,
   hasVanished,
-  type LedgerBatch,
   type LossEvent,
   missedLeader,
   type RecordWithFate,
@@ -27,7 +26,7 @@ import { recordText } from '../../common/command/printing/recordText';
 import { commandWith, drawnToFit, freeRows } from '../../common/command/printing/scrolling';
 import { mostUrgent } from '../status/draw';
 import { staleLeaders, staleLeaderTexts } from '../status/staleLeaders';
-import { isProblemEntry, type LedgerEntry, type TranslatedLoss } from './ledgerLines';
+import { isProblemEntry, type LedgerEntry, type SentRecords, type TranslatedLoss } from './ledgerLines';
 import { NotableEntries, recordRows } from './ledgerScreen';
 import { whyKillLostNothing } from './luckyKill';
 
@@ -79,11 +78,14 @@ export async function printLedger(
       view,
       suspects.filter((each) => !selection || selects(selection, each)),
     );
-    const listsAll = !options.summary && !options.problems;
-    const entries = selectedEntries(
-      ledgerEntries(view, topics, summaries, translate, { listsAll, partition }),
-      options,
-    );
+    const sent = selected(sentRecords(view, topics, summaries, translate, partition), options);
+    const entriesOf = (each: SentRecords): readonly LedgerEntry[] =>
+      'entry' in each
+        ? [each.entry]
+        : [...requireIntact(() => view.ledger.recordsOf(each.run))].map((record) =>
+            writtenEntry(record, each.retry, translate),
+          );
+    const entries = allEntries(sent, entriesOf);
     const deletedTopics = (pattern ? [] : view.ledger.lossesOfDeletedTopics()).map((each) => ({
       ...each,
       lostBy: each.lostBy.map((loss) => translateLoss(loss, translate)),
@@ -91,7 +93,7 @@ export async function printLedger(
     if (options.format === 'json')
       return printEnvelope(context.print, 'ledger', {
         ...(!options.summary && { records: entries }),
-        topics: completedSummaries(entries, summaries),
+        topics: completedSummaries(sent, summaries),
         ...(deletedTopics.length > 0 && { deletedTopics }),
         ...(stale.length > 0 && { staleLeaders: stale }),
       });
@@ -111,8 +113,8 @@ export async function printLedger(
       return hint && translate(hint);
     };
     const isFitted = !options.all && !options.summary && Number.isFinite(freeRows(context));
-    const notable = isFitted ? new NotableEntries(entries, freeRows(context)) : undefined;
-    if (!notable) printWhole(context, options.summary ? [] : entries, completedSummaries(entries, summaries), canvas);
+    const notable = isFitted ? new NotableEntries(sent, entriesOf, freeRows(context)) : undefined;
+    if (!notable) printWhole(context, options.summary ? [] : entries, completedSummaries(sent, summaries), canvas);
     const [closing, hint] = [closingLines(), luckyKillHint()];
     const lines = notable ? oneScreen(context, notable, summaries, { closing, hint }, canvas) : closing;
     for (const line of lines) context.out(line);
@@ -167,16 +169,20 @@ function urgencyOf({ lost, refused, missingWithAcks0, doubled, reordered, record
   return records > 0 ? 1 : 0;
 }
 
-function* selectedEntries(entries: Iterable<LedgerEntry>, { problems }: LedgerOptions): Iterable<LedgerEntry> {
-  for (const entry of entries) if (!problems || isProblemEntry(entry)) yield entry;
+function* selected(all: Iterable<SentRecords>, { problems }: LedgerOptions): Iterable<SentRecords> {
+  for (const each of all) if (!problems || isProblemEntry('entry' in each ? each.entry : each.run)) yield each;
 }
 
-/** `ledgerEntries` fills `summaries` while it yields entries. So this reads the remaining entries first. */
-function* completedSummaries(
-  entries: Iterable<LedgerEntry>,
-  summaries: readonly TopicSummary[],
-): Iterable<TopicSummary> {
-  for (const _ of entries);
+function* allEntries(
+  all: Iterable<SentRecords>,
+  entriesOf: (each: SentRecords) => readonly LedgerEntry[],
+): Iterable<LedgerEntry> {
+  for (const each of all) yield* entriesOf(each);
+}
+
+/** `sentRecords` fills `summaries` while it yields records. So this reads the remaining ones first. */
+function* completedSummaries(sent: Iterable<SentRecords>, summaries: readonly TopicSummary[]): Iterable<TopicSummary> {
+  for (const _ of sent);
   yield* summaries;
 }
 
@@ -184,64 +190,49 @@ function topicsOf(view: StoredCluster, selection: Selection | undefined): readon
   return view.topics().filter(({ name }) => (selection ? selection.matches(name) : !isInternalTopic(name)));
 }
 
-interface EntryScope {
-  /** False allows to leave out records without a problem. */
-  readonly listsAll: boolean;
-  readonly partition: number | undefined;
-}
-
-/** Yields the records of topics one by one. After a topic's last record, it adds the topic to `summaries`. */
-function* ledgerEntries(
+/** Yields the records of topics in runs. After a topic's last record, it adds the topic to `summaries`. */
+function* sentRecords(
   view: StoredCluster,
   topics: readonly Topic[],
   summaries: TopicSummary[],
   translate: Translator,
-  { listsAll, partition }: EntryScope,
-): Iterable<LedgerEntry> {
-  const range = partition === undefined ? undefined : { partition, from: 0, to: Number.MAX_SAFE_INTEGER };
+  partition: number | undefined,
+): Iterable<SentRecords> {
   for (const topic of topics) {
     const summary: TopicSummary = { topic: topic.name, records: 0, acknowledged: 0, lost: 0, refused: 0, lostBy: [] };
     /** Losses by text and time. An election can affect many partitions, but is listed once. */
     const lostBy = new Map<string, TranslatedLoss>();
     const missing = new Map<string, number>();
-    const countMissing = (what: string) => missing.set(what, (missing.get(what) ?? 0) + 1);
+    const countMissing = (what: string, count = 1) => missing.set(what, (missing.get(what) ?? 0) + count);
     const retryEffects = view.ledger.retryEffects(topic);
-    const count = ({ isAcknowledged }: LedgerBatch, records: number, retry: RetryEffect | undefined): void => {
-      summary.records += records;
-      if (isAcknowledged) summary.acknowledged += records;
-      if (retry) summary[retry] = (summary[retry] ?? 0) + records;
-    };
-    const fates =
-      listsAll || range
-        ? view.ledger.fates(topic, range)
-        : view.ledger.notableFates(topic, (batch) => count(batch, batch.recordCount, retryEffects.get(batch.record)));
-    for (const entry of requireIntact(fates)) {
-      if (entry.fate === 'lost') summary.lost++;
-      const loss = entry.lostBy && translateLoss(entry.lostBy, translate);
+    for (const run of requireIntact(() => view.ledger.fateRuns(topic, partition))) {
+      const { fate, batch, count, vanishedBy } = run;
+      if (fate === 'lost') summary.lost += count;
+      const loss = run.lostBy && translateLoss(run.lostBy, translate);
       if (loss && !lostBy.has(loss.what + loss.timeMs)) lostBy.set(loss.what + loss.timeMs, loss);
-      if (hasVanished(entry))
-        countMissing(
-          entry.vanishedBy
-            ? neededEvents(entry.vanishedBy)
-                .map((each) => translate(lossPhrase(each)))
-                .join('; ')
-            : translate(['no leader has it']),
-        );
-      const retry = ['committed', 'waiting'].includes(entry.fate) ? retryEffects.get(entry.batch.record) : undefined;
-      count(entry.batch, 1, retry);
-      yield writtenEntry(entry, retry, translate);
+      if (hasVanished(run)) {
+        const reasons: readonly Phrase[] = vanishedBy
+          ? neededEvents(vanishedBy).map(lossPhrase)
+          : [['no leader has it']];
+        countMissing(reasons.map(translate).join('; '), count);
+      }
+      const retry = ['committed', 'waiting'].includes(fate) ? retryEffects.get(batch.record) : undefined;
+      summary.records += count;
+      if (batch.isAcknowledged) summary.acknowledged += count;
+      if (retry) summary[retry] = (summary[retry] ?? 0) + count;
+      yield { run, retry };
     }
     for (const refused of view.ledger.refusedWrites(topic)) {
-      if (range && refused.partition !== partitionText({ topic: topic.name, partition: range.partition })) continue;
+      if (partition !== undefined && refused.partition !== partitionText({ topic: topic.name, partition })) continue;
       if (!missedLeader(refused.refusal)) summary.refused++;
       if (refused.refusal.acks === 0) countMissing(translate(dropPhrase(refused.refusal)));
-      yield refusedEntry(topic, refused, translate);
+      yield { entry: refusedEntry(topic, refused, translate) };
     }
     const reasons = [...missing].map(([what, records]) => ({ records, what }));
     const records = reasons.reduce((sum, each) => sum + each.records, 0);
     summaries.push({
       ...summary,
-      ...(range && { partition: range.partition }),
+      ...(partition !== undefined && { partition }),
       lostBy: [...lostBy.values()],
       ...(records > 0 && { missingWithAcks0: { records, reasons } }),
     });
@@ -249,9 +240,9 @@ function* ledgerEntries(
 }
 
 /** @throws CliRefusal if the file is damaged */
-function* requireIntact(records: Iterable<RecordWithFate>): Iterable<RecordWithFate> {
+function* requireIntact<Item>(read: () => Iterable<Item>): Iterable<Item> {
   try {
-    yield* records;
+    yield* read();
   } catch (error) {
     if (!(error instanceof DamagedRecords)) throw error;
     throw new CliRefusal([

@@ -1,5 +1,5 @@
 import type { Phrase } from '../../../base/text/phrase';
-import type { LossEvent, RecordWithFate } from '../../../sim/model/ledger';
+import type { FateRun, LossEvent, RecordWithFate } from '../../../sim/model/ledger';
 import type { RetryEffect } from '../../../sim/model/records';
 import { lossSummary, neededEvents } from '../../../sim/story/lossText';
 import type { Canvas } from '../../common/command/printing/canvas';
@@ -33,6 +33,11 @@ export interface LedgerEntry {
   readonly error?: string;
 }
 
+/** Written records that have not been read yet, or one record that was not written. */
+export type SentRecords =
+  | { readonly run: FateRun; readonly retry: RetryEffect | undefined }
+  | { readonly entry: LedgerEntry };
+
 /** The event that removed a record, with its translated text. */
 export interface TranslatedLoss extends Omit<LossEvent, 'what' | 'alsoNeeded'> {
   readonly what: string;
@@ -45,7 +50,7 @@ const retryTexts = {
 } as const;
 
 /** Whether the record was lost or refused. */
-export function isProblemEntry({ fate }: LedgerEntry): boolean {
+export function isProblemEntry({ fate }: Pick<LedgerEntry, 'fate'>): boolean {
   return ['lost', 'never acknowledged', 'refused', 'missing'].includes(fate);
 }
 

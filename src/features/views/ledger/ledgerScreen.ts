@@ -3,7 +3,15 @@ import { cutLine, displayWidth, wrapLine } from '../../../base/text/columns';
 import { alignedRows } from '../../../base/text/table';
 import { escapeControls } from '../../../base/text/visible';
 import type { Canvas } from '../../common/command/printing/canvas';
-import { ackPhrase, holdersPhrase, isProblemEntry, type LedgerEntry, notesOf, statusOf } from './ledgerLines';
+import {
+  ackPhrase,
+  holdersPhrase,
+  isProblemEntry,
+  type LedgerEntry,
+  notesOf,
+  type SentRecords,
+  statusOf,
+} from './ledgerLines';
 
 const maxValueColumns = 32;
 /** A long list is aligned in parts of this length, so that it need not be in memory. */
@@ -55,24 +63,40 @@ function* inParts(entries: Iterable<LedgerEntry>): Iterable<readonly LedgerEntry
   if (part.length > 0) yield part;
 }
 
-/** Keeps the entries that may get a row on the screen. Lost records come first, then other problems, then the rest. */
+type PlacedEntry = readonly [position: number, entry: LedgerEntry];
+
+/** Reads the entries that may get a row on the screen. Lost records come first, then other problems, then the rest. */
 export class NotableEntries {
   count = 0;
-  private readonly byRank: readonly Tail<readonly [position: number, entry: LedgerEntry]>[];
+  /** The most notable one first. */
+  private readonly notable: PlacedEntry[] = [];
 
-  constructor(entries: Iterable<LedgerEntry>, maxCount: number) {
-    this.byRank = [new Tail(maxCount), new Tail(maxCount), new Tail(maxCount)];
-    for (const entry of entries) this.byRank[rankOf(entry)]!.add([this.count++, entry]);
+  constructor(all: Iterable<SentRecords>, entriesOf: (each: SentRecords) => readonly LedgerEntry[], maxCount: number) {
+    const byRank = [0, 1, 2].map(() => new Tail<readonly [position: number, records: SentRecords]>(maxCount));
+    for (const each of all) {
+      byRank[rankOf('entry' in each ? each.entry : { fate: each.run.fate, retry: each.retry })]!.add([
+        this.count,
+        each,
+      ]);
+      this.count += 'entry' in each ? 1 : each.run.count;
+    }
+    for (const [position, each] of byRank.flatMap(({ values }) => values.toReversed())) {
+      if (this.notable.length >= maxCount) break;
+      const placed = entriesOf(each).map((entry, index): PlacedEntry => [position + index, entry]);
+      this.notable.push(...placed.slice(-maxCount).reverse());
+    }
   }
 
   /** So many entries, in the order of the ledger. */
   first(count: number): readonly LedgerEntry[] {
-    const chosen = this.byRank.flatMap(({ values }) => values.toReversed()).slice(0, count);
-    return chosen.sort(([one], [other]) => one - other).map(([, entry]) => entry);
+    return this.notable
+      .slice(0, count)
+      .sort(([one], [other]) => one - other)
+      .map(([, entry]) => entry);
   }
 }
 
-function rankOf(entry: LedgerEntry): number {
+function rankOf(entry: Pick<LedgerEntry, 'fate' | 'retry'>): number {
   if (entry.fate === 'lost') return 0;
   return isProblemEntry(entry) || entry.retry || entry.fate === 'waiting' ? 1 : 2;
 }

@@ -1,11 +1,15 @@
+import type { Sentence } from '../../../base/text/korean/sentences';
 import { nextExpiryMs } from '../../../sim/cluster/nodes';
 import { catchingUpUntilMs } from '../../../sim/model/catchUp';
 import type { ClusterNode } from '../../../sim/model/cluster';
-import { isOpenToClients } from '../../../sim/model/linkedNodes';
-import { isConsideredAlive, isSameIncarnation } from '../../../sim/model/liveness';
+import { projectOf } from '../../../sim/model/containers';
+import { isOpenToClients, roundTripMs } from '../../../sim/model/linkedNodes';
+import { isBroker, isConsideredAlive, isSameIncarnation } from '../../../sim/model/liveness';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../sim/model/turn';
+import { Reachability } from '../../../sim/story/reachability';
 import { isSilent, zooKeeperFailureOf } from '../../../sim/story/zooKeeperFailure';
+import { clientPlace } from '../../../storage/sessions/clientPlace';
 import type { PartitionRoles } from './roles';
 
 /** The state of a broker's process, and the controller's view of it. The partition counts include internal topics. */
@@ -29,6 +33,10 @@ export interface BrokerOverview extends PartitionRoles {
   readonly sessionLeftMs: number | null;
   /** A cut link blocks the heartbeats of a silent broker, but it runs, and clients reach it. */
   readonly answersClients?: true;
+  /** It runs, but the user's clients cannot reach it. */
+  readonly isUnreachable?: true;
+  /** The part of its roles that is in Kafka's own topics. Missing if it has no replica there. */
+  readonly internal?: PartitionRoles;
   /** The cluster time (ms) at which a started broker's time to catch up ends. Missing unless it is catching up. */
   readonly catchingUpUntilMs?: number | undefined;
 }
@@ -47,15 +55,36 @@ export function brokerOverview(view: ClusterView, node: ClusterNode, roles: Part
     ...(stateOf(view, node) === 'silent' &&
       isSameIncarnation(node) &&
       isOpenToClients(view, node.id) && { answersClients: true }),
+    ...(isUnreachable(view, node) && { isUnreachable: true }),
     ...(untilMs !== undefined && { catchingUpUntilMs: untilMs }),
     ...roles,
   };
 }
 
+/** Whether a link or an address keeps the user's clients from a running broker. */
+export function isUnreachable(view: ClusterView, node: ClusterNode): boolean {
+  if (node.process !== 'running' || !isBroker(node)) return false;
+  if (!isOpenToClients(view, node.id) || roundTripMs(view, 'clients', node.id) > requestTimeoutMs) return true;
+  const reachability = new Reachability(view);
+  // A compose file may be written only for clients in containers.
+  const places = projectOf(view) ? ([clientPlace(), 'inside'] as const) : [clientPlace()];
+  return places.every((place) => reachability.wrongAddress(place, node) !== undefined);
+}
+
+/** The default of the clients' request.timeout.ms. */
+export const requestTimeoutMs = 30_000;
+
+/** One word for the process and the session. */
+export function stateWord({ process, state, hasExited, isUnreachable }: BrokerOverview): Sentence {
+  if (process !== 'running') return hasExited ? 'exited' : process;
+  if (state !== 'alive') return state;
+  return isUnreachable ? 'unreachable' : process;
+}
+
 /** 0 for a healthy broker. A failure that the cluster has not noticed yet is the newest, so it ranks highest. */
-export function urgencyOf({ state, process }: BrokerOverview): number {
+export function urgencyOf({ state, process, isUnreachable }: BrokerOverview): number {
   if (state === 'silent') return 2;
-  return state === 'alive' && process === 'running' ? 0 : 1;
+  return state === 'alive' && process === 'running' && !isUnreachable ? 0 : 1;
 }
 
 /** The nodes whose process ended itself with an error, and has not been started since. */

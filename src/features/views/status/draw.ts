@@ -1,16 +1,16 @@
 import { groupBy } from '../../../base/protocol/perTopic';
 import { wrapWords } from '../../../base/text/columns';
 import { secondsPhrase } from '../../../base/text/durations';
-import type { Sentence } from '../../../base/text/korean/sentences';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { tableLines } from '../../../base/text/table';
 import { usesWindowsShell } from '../../common/command/hints/shownCommands';
 import { explainCommand } from '../../common/command/hints/suggestedCommand';
 import type { Canvas } from '../../common/command/printing/canvas';
-import { type BrokerOverview, urgencyOf } from './brokers';
+import { type BrokerOverview, stateWord, urgencyOf } from './brokers';
 import { nameList } from './effects';
 import { eventLines, eventUrgency, isProblem } from './events';
 import { type GroupOverview, lagPhrase } from './groups';
+import { problemRows, problemTable } from './largeCluster';
 import type { OffsetProblem } from './offsetProblems';
 import type { Omissions } from './omissions';
 import type { ClusterOverview } from './overview';
@@ -18,7 +18,6 @@ import type { TopicCounts } from './partitions';
 import { compactPartitionTable } from './partitionTable';
 import type { StatusLayout } from './screen';
 import { summaryLines, type Warnings } from './summary';
-import { topicTable } from './topicTable';
 
 /** What `status` shows beside the overview. */
 export interface StatusFacts extends Warnings {
@@ -27,7 +26,7 @@ export interface StatusFacts extends Warnings {
   /** Finds the value for --bootstrap-server. */
   readonly server: () => string;
   readonly offsetProblems: readonly OffsetProblem[];
-  /** See `summarizedTopics`. */
+  /** The selected topics. */
   readonly topics: readonly TopicCounts[];
   /** The lines about what the cluster stores, but does not enforce. */
   readonly notEnforced: readonly string[];
@@ -43,20 +42,26 @@ export function statusLines(
   canvas: Canvas,
 ): readonly string[] {
   const { omitted } = layout;
-  const sections = [
+  const isCut = !facts.onlyProblems && overview.partitions.length < overview.partitionCount;
+  const problems = isCut ? problemRows(facts.topics) : [];
+  return inBlocks([
     brokerLines(overview, omitted, canvas),
-    topicLines(facts.topics, layout.topics, canvas),
+    problems.length > 0 ? problemTable(problems, facts.topics.length, canvas) : [],
     partitionLines(overview, facts, layout, canvas),
     groupLines(overview.groups, omitted, canvas),
     offsetProblemLines(facts.offsetProblems, canvas),
     latestEventLines(overview, omitted, canvas),
     omitted.has('risks') ? [] : facts.notEnforced,
     summaryLines(overview, facts, omitted, canvas),
-  ];
+  ]);
+}
+
+/** Parts the sections that have lines by blank lines. */
+export function inBlocks(sections: readonly Iterable<string>[]): readonly string[] {
   return sections
     .map((section) => [...section])
     .filter((lines) => lines.length > 0)
-    .flatMap((lines, index) => (index === 0 || omitted.has('gaps') ? lines : ['', ...lines]));
+    .flatMap((lines, index) => (index === 0 ? lines : ['', ...lines]));
 }
 
 function* brokerLines({ brokers, copy }: ClusterOverview, omitted: Omissions, canvas: Canvas): Iterable<string> {
@@ -84,26 +89,15 @@ function* brokerLines({ brokers, copy }: ClusterOverview, omitted: Omissions, ca
  */
 export function brokersInShort(brokers: readonly BrokerOverview[], followsTable: boolean, canvas: Canvas): string {
   const { paint, translate } = canvas;
-  const wordFor = ({ process, state, hasExited }: BrokerOverview): Sentence => {
-    if (process !== 'running') return hasExited ? 'exited' : process;
-    return state === 'alive' ? process : state;
-  };
-  const sorted = brokers.toSorted((one, other) => urgencyOf(other) - urgencyOf(one));
-  const texts = [...groupBy(sorted, wordFor)].map(([word, members]) => {
+  const sorted = brokers.toSorted((one, other) => urgencyOf(other) - urgencyOf(one) || one.id - other.id);
+  const texts = [...groupBy(sorted, stateWord)].map(([word, members]) => {
     const text = translate(['{0} {1}', nameList(members.map(({ id }) => String(id))), [word]]);
-    return word === 'running' ? text : paint.warning(text);
+    return word === 'running' ? text : paint.bad(text);
   });
   return translate([followsTable ? 'Other brokers: {0}' : 'Brokers: {0}', texts.join('; ')]);
 }
 
-function* topicLines(topics: readonly TopicCounts[], count: number, canvas: Canvas): Iterable<string> {
-  if (count === 0) return;
-  yield* topicTable(topics.slice(0, count), canvas);
-  const otherCount = topics.length - count;
-  if (otherCount > 0) yield unlistedLine(otherCount === 1 ? ['1 topic'] : ['{0} topics', otherCount], canvas);
-}
-
-function* groupLines(groups: readonly GroupOverview[], omitted: Omissions, canvas: Canvas): Iterable<string> {
+export function* groupLines(groups: readonly GroupOverview[], omitted: Omissions, canvas: Canvas): Iterable<string> {
   if (groups.length === 0 || omitted.has('groups')) return;
   const count = Math.min(omitted.has('manyGroups') ? 5 : groups.length, omitted.has('mostGroups') ? 2 : groups.length);
   yield* groupTable(mostUrgent(groups, count, groupUrgency), canvas);
@@ -135,7 +129,7 @@ function groupUrgency({ coordinator, ahead, lag }: GroupOverview): number {
 }
 
 /** Brokers as a table; `kafka-lab broker list` prints it too. */
-export function brokerTable(brokers: readonly BrokerOverview[], canvas: Canvas): Iterable<string> {
+export function brokerTable(brokers: readonly BrokerOverview[], canvas: Canvas, hasLegend = true): Iterable<string> {
   const { paint, translate, columns, isNarrow } = canvas;
   const hasRacks = brokers.some(({ rack }) => rack !== null);
   const head: readonly Phrase[] = [
@@ -153,18 +147,28 @@ export function brokerTable(brokers: readonly BrokerOverview[], canvas: Canvas):
       ...(isNarrow ? [] : [broker.address]),
       ...(hasRacks ? [broker.rack ?? '-'] : []),
       broker.process === 'running'
-        ? translate([broker.process])
-        : paint.warning(translate([broker.hasExited ? 'exited' : broker.process])),
+        ? paint.good(translate([broker.process]))
+        : paint.bad(translate([broker.hasExited ? 'exited' : broker.process])),
       stateText(broker, canvas, hasShortState),
-      String(broker.leaders),
-      String(broker.replicas),
+      countText(broker, 'leaders'),
+      countText(broker, 'replicas'),
     ]);
   const table = (hasShortState: boolean) => [
     ...tableLines(paint, head.map(translate), () => rowsWith(hasShortState), columns),
   ];
   const lines = table(isNarrow === true);
   const hasWrapped = lines.length > brokers.length + 1;
-  return hasWrapped ? table(true) : lines;
+  const legend =
+    hasLegend && brokers.some(({ internal }) => internal)
+      ? [paint.faint(translate(["(+N) counts Kafka's own topics"]))]
+      : [];
+  return [...(hasWrapped ? table(true) : lines), ...legend];
+}
+
+/** The user's partitions, and those of Kafka's own topics apart. */
+function countText(broker: BrokerOverview, role: 'leaders' | 'replicas'): string {
+  const own = broker.internal?.[role];
+  return own ? `${broker[role] - own} (+${own})` : String(broker[role]);
 }
 
 function stateText({ state, sessionLeftMs }: BrokerOverview, { paint, translate }: Canvas, isShort: boolean): string {
@@ -200,7 +204,7 @@ export function groupTable(groups: readonly GroupOverview[], { paint, translate,
   return tableLines(paint, head.map(translate), () => rows, columns);
 }
 
-function* offsetProblemLines(
+export function* offsetProblemLines(
   problems: readonly OffsetProblem[],
   { paint, translate, columns }: Canvas,
 ): Iterable<string> {
@@ -215,7 +219,7 @@ function* offsetProblemLines(
 
 function* partitionLines(
   overview: ClusterOverview,
-  { onlyProblems, server, topics }: StatusFacts,
+  { onlyProblems, server }: StatusFacts,
   layout: StatusLayout,
   canvas: Canvas,
 ): Iterable<string> {
@@ -236,13 +240,8 @@ function* partitionLines(
   }
   if (partitions.length > 0) yield* compactPartitionTable(partitions, brokers, canvas);
   const remaining = partitionCount - partitions.length;
-  // Without a table of partitions, one row about what is missing is enough.
-  if (remaining === 0 || (partitions.length === 0 && layout.topics > 0 && layout.topics < topics.length)) return;
+  if (remaining === 0) return;
   const count = countPhrase(remaining, 'partition');
-  if (layout.topics > 0)
-    return yield paint.faint(
-      translate(['Not listed: {0} (use --all, or name a topic: kafka-lab status {1})', count, topics[0]!.name]),
-    );
   const sentence = onlyProblems ? 'Not listed: {0} (use --all without --problems)' : 'Not listed: {0} (use --all)';
   yield paint.faint(translate([sentence, count]));
 }

@@ -66,10 +66,15 @@ function creationEffects(view: StoredCluster, topic: string): readonly Effect[] 
 }
 
 /** Empty if the partition does not move, or if its move needs only time. */
-export function moveEffects(view: StoredCluster, partition: Partition): readonly Effect[] {
+function moveEffects(view: StoredCluster, partition: Partition): readonly Effect[] {
   const name = partitionText(partition);
   const reasons = reassignmentOf(partition) && joinPhrases(moveObstacles(view, partition));
   return reasons ? [{ kind: 'waiting-move', names: [name], text: ['The move of {0} waits: {1}.', name, reasons] }] : [];
+}
+
+/** Whether an effect is one of `metadataOutage`. */
+export function stopsDecisions(kind: Effect['kind']): boolean {
+  return kind === 'no-majority' || kind === 'no-voter-list' || kind === 'no-zookeeper';
 }
 
 /** Empty if the quorum or ZooKeeper can store decisions. */

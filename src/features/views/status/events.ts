@@ -3,6 +3,7 @@ import type { Paint } from '../../../base/text/paint';
 import { english, type Translator } from '../../../base/text/phrase';
 import { timeText } from '../../../base/text/timeText';
 import type { ClusterEvent, EventGroup } from '../../../sim/model/event';
+import { isPartOfCopying } from '../../../sim/model/knowledge';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { causePhrase, causeText } from '../../../sim/story/causeText';
 import type { Canvas } from '../../common/command/printing/canvas';
@@ -36,6 +37,27 @@ export function lastEvents(
     .map((group) => eventOverview(group, translate));
 }
 
+/**
+ * The latest events without the requests in which a controller with ZooKeeper passes on its decisions.
+ * @param lastOf returns so many of the latest events
+ */
+export function toldEvents(
+  view: StoredCluster,
+  count: number,
+  lastOf: (count: number) => readonly EventOverview[],
+): readonly EventOverview[] {
+  // Each set of such requests ends with UpdateMetadata. The refusal of an old controller names that request too.
+  const isRequest = ({ kind, what, offset }: EventOverview): boolean => {
+    if (kind !== 'controller' || !what.includes('UpdateMetadata')) return false;
+    const [entry] = view.past.records({ firstOffset: offset, lastOffset: offset });
+    return entry?.record.type !== 'ControllerFencedRecord';
+  };
+  // A cause has at most one such event, and one of its own.
+  return lastOf(2 * count)
+    .filter((event) => !isRequest(event) && !isPartOfCopying(event.cause))
+    .slice(-count);
+}
+
 /** Events as lines. Consecutive events with the same cause show their time and cause once, above them. */
 export function* eventLines(events: Iterable<EventOverview>, canvas: Canvas, style?: HeadingStyle): Iterable<string> {
   const { paint, translate, columns = Number.POSITIVE_INFINITY } = canvas;
@@ -65,11 +87,10 @@ export function isProblem({ kind }: ClusterEvent): boolean {
   return ['offline', 'unclean-election', 'loss', 'refusal'].includes(kind);
 }
 
-/** Decides which events stay if a screen has no room for all. A controller's requests say least. */
+/** Decides which events stay if a screen has no room for all. */
 export function eventUrgency(event: ClusterEvent): number {
   if (isProblem(event)) return 3;
-  if (event.kind === 'election') return 2;
-  return event.kind === 'controller' ? 0 : 1;
+  return event.kind === 'election' ? 2 : 1;
 }
 
 function colourOf(event: EventOverview, paint: Paint): (text: string) => string {

@@ -102,7 +102,7 @@ export interface OverviewScope extends PartitionScope {
  */
 export function clusterOverview(view: StoredCluster, scope: OverviewScope = {}): ClusterOverview {
   // `roles` counts the partitions that each broker leads and stores.
-  const { roles, ...partitions } = overviewPartitions(view, scope);
+  const { roles, internalRoles, ...partitions } = overviewPartitions(view, scope);
   const { id, epoch } = view.activeController();
   const nodes = view.nodes();
   const quorumVoters = voters(view);
@@ -128,6 +128,10 @@ export function clusterOverview(view: StoredCluster, scope: OverviewScope = {}):
   const loadedTopics = view.loads().map(({ target }) => target);
   const exitedIds = exitedNodeIds(view);
   const exitOf = (node: ClusterNode) => (exitedIds.has(node.id) ? { hasExited: true as const } : {});
+  const internalOf = ({ id }: ClusterNode) => {
+    const internal = internalRoles.forBroker(id);
+    return internal.replicas > 0 ? { internal } : {};
+  };
   return {
     profile: view.profile.id,
     kafkaVersion: view.profile.kafkaVersion,
@@ -137,9 +141,11 @@ export function clusterOverview(view: StoredCluster, scope: OverviewScope = {}):
     clockMode: readClock((name) => view.meta(name))?.mode ?? 'live',
     controller: { id: id === noLeader ? null : id, epoch, available: view.controller.isAvailable(view) },
     ...(zooKeeperFailure && { zooKeeperFailure }),
-    brokers: nodes
-      .filter(isBroker)
-      .map((node) => ({ ...brokerOverview(view, node, roles.forBroker(node.id)), ...exitOf(node) })),
+    brokers: nodes.filter(isBroker).map((node) => ({
+      ...brokerOverview(view, node, roles.forBroker(node.id)),
+      ...internalOf(node),
+      ...exitOf(node),
+    })),
     controllers: nodes.filter(isController).map((node) => ({
       id: node.id,
       address: `${node.host}:${controllerPort(node)}`,

@@ -38,7 +38,9 @@ export function partitionTable(
   const hasRecords = partitions.some(({ logs }) => logs.length > 0);
   // A silent broker sends no heartbeats, but its session has not expired yet.
   const silentIds = new Set(
-    brokers.filter(({ state, answersClients }) => state === 'silent' && !answersClients).map(({ id }) => id),
+    brokers
+      .filter(({ state, answersClients, isUnreachable }) => isUnreachable || (state === 'silent' && !answersClients))
+      .map(({ id }) => id),
   );
   const head: readonly Phrase[] = [
     ['Partition'],
@@ -57,7 +59,7 @@ export function partitionTable(
       const offset = (value: number | undefined) => (each.leader === null ? '-' : String(value ?? 0));
       yield [
         `${each.topic}-${each.partition}`,
-        each.leader === null ? paint.bad(translate(['none'])) : String(each.leader),
+        each.leader === null ? paint.bad(translate(['none'])) : paint.heading(String(each.leader)),
         each.replicas.join(),
         each.isr.join() || '-',
         ...(hasElr ? [each.elr.join() || '-'] : []),

@@ -7,6 +7,8 @@ import { emptyLog, type ReplicaLog } from '../../../sim/model/log';
 import { healthOf } from '../../../sim/model/partitionHealth';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../sim/model/topicNames';
+import { isUnreachable } from './brokers';
+import { ProblemCounts } from './problemCounts';
 import { RoleCounter } from './roles';
 import { TopicCache } from './topicCache';
 
@@ -23,6 +25,8 @@ export interface PartitionCounts {
 
 export interface TopicCounts extends PartitionCounts {
   readonly name: string;
+  readonly roles: RoleCounter;
+  readonly problemCounts: ProblemCounts;
 }
 
 /** The offsets of a replica's log. */
@@ -79,6 +83,7 @@ export interface TopicPartitions {
   readonly counts: Counts;
   /** For each broker: how many of the partitions it leads and stores. */
   readonly roles: RoleCounter;
+  readonly problemCounts: ProblemCounts;
   /** The listed partitions. The index is the rank of their worst problem (see `rankOf`), or 0 with `byName`. */
   readonly listedByRank: readonly (readonly PartitionOverview[])[];
 }
@@ -88,6 +93,8 @@ interface Partitions extends PartitionCounts {
   readonly partitions: readonly PartitionOverview[];
   readonly internal: PartitionCounts;
   readonly roles: RoleCounter;
+  /** The part of `roles` that is in Kafka's own topics. */
+  readonly internalRoles: RoleCounter;
 }
 
 /** Counts all partitions, and lists those that `scope` selects. */
@@ -95,7 +102,7 @@ export function overviewPartitions(view: StoredCluster, scope: PartitionScope): 
   const { hasTopic = (name) => !isInternalTopic(name), maxPartitions = Number.POSITIVE_INFINITY } = scope;
   const { overviewCache = new TopicCache<TopicPartitions>() } = scope;
   const [counts, internal] = [new Counts(), new Counts()];
-  const roles = new RoleCounter();
+  const [roles, internalRoles] = [new RoleCounter(), new RoleCounter()];
   const facts = factsOf(view);
   const listedByRank: PartitionOverview[][] = emptyRankLists();
   for (const topic of view.topics()) {
@@ -103,10 +110,17 @@ export function overviewPartitions(view: StoredCluster, scope: PartitionScope): 
     const result = overviewCache.getOrCompute(topic, () =>
       scanTopic(view, topic, facts, isInScope ? scope : undefined),
     );
-    if (isInScope) scope.noteTopic?.({ ...result.counts, name: topic.name });
+    if (isInScope)
+      scope.noteTopic?.({
+        ...result.counts,
+        name: topic.name,
+        roles: result.roles,
+        problemCounts: result.problemCounts,
+      });
     if (isInScope) counts.addTopic(result.counts);
     else if (isInternalTopic(topic.name)) internal.addTopic(result.counts);
     roles.addAll(result.roles);
+    if (isInternalTopic(topic.name)) internalRoles.addAll(result.roles);
     for (const [rank, partitions] of result.listedByRank.entries())
       for (const partition of partitions)
         if (listedByRank[rank]!.length < maxPartitions) listedByRank[rank]!.push(partition);
@@ -117,6 +131,7 @@ export function overviewPartitions(view: StoredCluster, scope: PartitionScope): 
     partitions: partitions.length > maxPartitions ? partitions.slice(0, maxPartitions) : partitions,
     internal: { ...internal },
     roles,
+    internalRoles,
   };
 }
 
@@ -125,6 +140,8 @@ interface ClusterFacts {
   readonly alive: ReadonlySet<number>;
   /** These and those that have only lost their session. Such a broker leads on until a controller replaces it. */
   readonly mayLead: ReadonlySet<number>;
+  /** The brokers that do not answer the user's clients. */
+  readonly silent: ReadonlySet<number>;
   /** Numbers of lost records, by "topicKey-partition". A topic's key is its row id in the cluster's file. */
   readonly lost: ReadonlyMap<string, number>;
   /** The partitions that have logs, as "topicId-partition". */
@@ -140,6 +157,9 @@ function factsOf(view: StoredCluster): ClusterFacts {
   return {
     alive,
     mayLead: new Set([...alive, ...running]),
+    silent: new Set(
+      view.nodes().flatMap((node) => (node.process !== 'running' || isUnreachable(view, node) ? node.id : [])),
+    ),
     lost: view.ledger.lostCounts(),
     withLogs: view.hasNoLogs() ? new Set<string>() : view.partitionIdsWithLogs(),
   };
@@ -155,6 +175,7 @@ function scanTopic(
   const { onlyProblems = false, maxPartitions = Number.POSITIVE_INFINITY, byName = false } = scope ?? {};
   const counts = new Counts();
   const roles = new RoleCounter();
+  const problemCounts = new ProblemCounts();
   const listedByRank = emptyRankLists();
   const minIsrByLeader = new Map<number, number>();
   counts.topicCount++;
@@ -166,12 +187,14 @@ function scanTopic(
     roles.add(health.leader, health.isr, health.replicas);
     if (scope?.partition !== undefined && scope.partition !== texts.partition) continue;
     counts.add(health);
-    const rank = rankOf(health);
+    const isSilent = facts.silent.has(texts.leader);
+    const rank = rankOf(health, isSilent);
+    if (scope && rank !== healthyRank) problemCounts.add(health, isSilent);
     if (!scope || (rank === healthyRank && onlyProblems)) continue;
     const list = listedByRank[byName ? 0 : rank]!;
     if (list.length < maxPartitions) list.push(partitionOverview(view, topic, texts, health, facts));
   }
-  return { counts, roles, listedByRank };
+  return { counts, roles, problemCounts, listedByRank };
 }
 
 /** The rank of a partition without problems. It follows the five ranks in `rankOf`. */
@@ -179,8 +202,11 @@ const healthyRank = 5;
 const emptyRankLists = (): PartitionOverview[][] => Array.from({ length: healthyRank + 1 }, () => []);
 
 /** The rank of a partition's worst problem: 0 for the worst. */
-function rankOf({ offline, underMinIsr, lostRecords, underReplicated, notPreferred }: Health): number {
-  const rank = [offline, underMinIsr, lostRecords > 0, underReplicated, notPreferred].indexOf(true);
+function rankOf(
+  { offline, underMinIsr, lostRecords, underReplicated, notPreferred }: Health,
+  isSilent: boolean,
+): number {
+  const rank = [offline || isSilent, underMinIsr, lostRecords > 0, underReplicated, notPreferred].indexOf(true);
   return rank < 0 ? healthyRank : rank;
 }
 

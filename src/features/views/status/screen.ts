@@ -3,41 +3,32 @@ import { noOmissions, type Omission, type Omissions, omissionOrder } from './omi
 /** How much of the status is drawn. */
 export interface StatusLayout {
   readonly omitted: Omissions;
-  /** The number of rows in the table of topics, and in that of partitions. */
-  readonly topics: number;
+  /** The number of rows in the table of partitions. */
   readonly partitions: number;
 }
 
 type Fits = (layout: StatusLayout) => boolean;
 
-/** Beside the rows of the topics, the worst partitions are examples. */
-const examplePartitions = 3;
-const worthMoreThanExamples = omissionOrder.filter((each) => each !== 'identity' && each !== 'healthyBrokers');
+const bare: Omissions = new Set(omissionOrder);
+const worthMoreThanPartitions = omissionOrder.filter((each) => each !== 'identity' && each !== 'healthyBrokers');
 
 /**
- * The layout that shows most of what the user has asked for: all partitions, or else a row for each topic and the worst
- * partitions. Context stays where it takes no room from these.
- * @param whole the layout without a screen
- * @param topicCount 0 if rows for the topics would not help
+ * The layout with all partitions, and the context that takes no room from them. Undefined if they do not fit.
  * @param freeRows the height of the screen
  */
-export function fittingLayout(whole: StatusLayout, topicCount: number, freeRows: number, fits: Fits): StatusLayout {
-  const bare: StatusLayout = {
-    omitted: new Set(omissionOrder),
-    topics: Math.min(whole.topics, freeRows),
-    partitions: Math.min(whole.partitions, freeRows),
-  };
-  if (bare.partitions === whole.partitions && fits(bare)) {
-    const complete = { ...bare, omitted: noOmissions };
-    return fits(complete) ? complete : withContext(bare, omissionOrder, fits);
-  }
-  // One more partition is worth less than the row that says which brokers are down.
-  let layout: StatusLayout = { omitted: without(bare.omitted, 'brokers'), topics: 0, partitions: 1 };
-  if (topicCount > 0 && whole.partitions > topicCount + examplePartitions) {
-    layout = grown({ ...layout, topics: 1, partitions: 0 }, 'topics', Math.min(topicCount, freeRows), fits);
-    layout = withContext(grown(layout, 'partitions', examplePartitions, fits), worthMoreThanExamples, fits);
-  }
-  return withContext(grown(layout, 'partitions', bare.partitions, fits), worthMoreThanExamples, fits);
+export function layoutWithAll(partitions: number, freeRows: number, fits: Fits): StatusLayout | undefined {
+  if (partitions > freeRows || !fits({ omitted: bare, partitions })) return undefined;
+  const complete = { omitted: noOmissions, partitions };
+  return fits(complete) ? complete : withContext({ omitted: bare, partitions }, omissionOrder, fits);
+}
+
+/** For a user who has asked for partitions: all without the brokers, or as many as fit, but at least one. */
+export function layoutOfList(partitionCount: number, freeRows: number, fits: Fits): StatusLayout {
+  const withoutBrokers: StatusLayout = { omitted: new Set([...bare, 'brokers']), partitions: partitionCount };
+  if (partitionCount <= freeRows && fits(withoutBrokers)) return withoutBrokers;
+  let partitions = 1;
+  while (partitions < partitionCount && fits({ omitted: bare, partitions: partitions + 1 })) partitions++;
+  return withContext({ omitted: bare, partitions }, worthMoreThanPartitions, fits);
 }
 
 function without(omitted: Omissions, part: Omission): Omissions {
@@ -50,11 +41,4 @@ function withContext(layout: StatusLayout, parts: readonly Omission[], fits: Fit
   for (const part of parts.toReversed())
     if (omitted.has(part) && fits({ ...layout, omitted: without(omitted, part) })) omitted = without(omitted, part);
   return { ...layout, omitted };
-}
-
-/** The layout with as many rows of a table as fit, up to `maxRows`. */
-function grown(layout: StatusLayout, table: 'topics' | 'partitions', maxRows: number, fits: Fits): StatusLayout {
-  let rows = layout[table];
-  while (rows < maxRows && fits({ ...layout, [table]: rows + 1 })) rows++;
-  return { ...layout, [table]: rows };
 }

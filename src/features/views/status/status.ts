@@ -21,16 +21,17 @@ import type { FormatOption } from '../../common/command/printing/output';
 import { fitsScreen, freeRows } from '../../common/command/printing/scrolling';
 import { statusLines } from './draw';
 import { clusterEffects } from './effects';
+import { lastEvents, toldEvents } from './events';
+import { largeStatusLines } from './largeStatus';
 import { notableRisks } from './layoutRisks';
 import { offsetProblems } from './offsetProblems';
 import { noOmissions } from './omissions';
 import { type ClusterOverview, clusterOverview } from './overview';
 import type { TopicCounts } from './partitions';
 import { withTimerPlan } from './scheduled';
-import { fittingLayout, type StatusLayout } from './screen';
+import { layoutOfList, layoutWithAll, type StatusLayout } from './screen';
 import { selectedEvents } from './selectedEvents';
 import { sizeLimitWarnings } from './sizeLimits';
-import { summarizedTopics } from './topicTable';
 
 /** The maximum number of listed partitions, except with --all, a topic or --format json. */
 const maxListed = 60;
@@ -103,20 +104,32 @@ export async function printStatus(
         effects,
         risks,
         sizeLimits: sizeLimitWarnings(view, selection?.matches ?? (() => true)),
-        // The user who names a topic has asked for its partitions.
-        topics: selection && topics.length === 1 ? [] : summarizedTopics(topics),
+        topics,
         notEnforced: notEnforced.length > 0 ? notEnforcedLines(notEnforced, canvas) : [],
       };
-      const events = overview.events.map((each) => withTimerPlan(view, each, canvas.translate));
-      const isCut = !showAll && !problems && overview.partitionCount > maxListed;
-      const topicRows = isCut ? Math.min(facts.topics.length, maxListed) : 0;
-      const layout = { omitted: noOmissions, topics: topicRows, partitions: overview.partitions.length };
+      const events = toldEvents(view, recentEventCount, (last) =>
+        selection && options.argument
+          ? [...selectedEvents(view, { selection, last }, translate)]
+          : lastEvents(view, last, translate),
+      ).map((each) => withTimerPlan(view, each, canvas.translate));
       const draw = (each: StatusLayout) => statusLines({ ...overview, events }, facts, each, canvas);
       const hint = clusterLines(context, canvas);
       const rows = all || options.topic ? Number.POSITIVE_INFINITY : freeRows(context);
-      const fits = (each: StatusLayout) => fitsScreen(context, [...draw(each), ...hint]);
-      for (const line of draw(Number.isFinite(rows) ? fittingLayout(layout, facts.topics.length, rows, fits) : layout))
-        context.out(line);
+      const linesFit = (lines: readonly string[]) => fitsScreen(context, [...lines, ...hint]);
+      const fits = (each: StatusLayout) => linesFit(draw(each));
+      const { length: listedCount } = overview.partitions;
+      // The user who names one topic, or gives --problems, has asked for partitions.
+      const wantsList = problems || (selection !== undefined && topics.length === 1) || listedCount <= 1;
+      const screen = (): readonly string[] => {
+        if (!Number.isFinite(rows)) return draw({ omitted: noOmissions, partitions: listedCount });
+        const whole =
+          wantsList || listedCount === overview.partitionCount ? layoutWithAll(listedCount, rows, fits) : undefined;
+        if (whole) return draw(whole);
+        return wantsList
+          ? draw(layoutOfList(listedCount, rows, fits))
+          : largeStatusLines(overview, facts, canvas, linesFit);
+      };
+      for (const line of screen()) context.out(line);
       hint.forEach(context.err);
     }
   });

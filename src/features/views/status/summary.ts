@@ -35,17 +35,13 @@ const maxRisks = 2;
  */
 export function* summaryLines(
   overview: ClusterOverview,
-  { effects, risks, sizeLimits }: Warnings,
+  warnings: Warnings,
   omitted: Omissions,
   canvas: Canvas,
 ): Iterable<string> {
   const { paint, translate, columns } = canvas;
-  const { offline, underMinIsr } = overview.internal.problems;
-  // An unused topic stops no transaction.
-  const stopsCoordinators = effects.some(
-    ({ kind }) => kind === 'no-commits' || (kind === 'no-transactions' && offline + underMinIsr > 0),
-  );
-  yield* headerTexts(overview, canvas, { hasEffects: stopsCoordinators || sizeLimits.length > 0, omitted });
+  const { effects, risks, sizeLimits } = warnings;
+  yield* headerTexts(overview, canvas, { hasEffects: hasEffects(overview, warnings), omitted });
   for (const text of sizeLimits) yield paint.bad(translate(text));
   for (const { text } of effects) yield paint.bad(translate(text));
   for (const { text } of risks.slice(0, omitted.has('risks') ? 0 : maxRisks))
@@ -62,6 +58,21 @@ export function* summaryLines(
   if (overview.compose) yield* repairLines(overview.compose, translate);
   for (const text of overview.compose ? remarkTexts(overview.compose).map(translate) : [])
     yield* columns === undefined ? [text] : wrapWords(text, columns);
+}
+
+/** Whether groups, transactions or all writes to a topic fail. */
+function hasEffects({ internal }: ClusterOverview, { effects, sizeLimits }: Warnings): boolean {
+  const { offline, underMinIsr } = internal.problems;
+  // An unused topic stops no transaction.
+  const stopsCoordinators = effects.some(
+    ({ kind }) => kind === 'no-commits' || (kind === 'no-transactions' && offline + underMinIsr > 0),
+  );
+  return stopsCoordinators || sizeLimits.length > 0;
+}
+
+/** Whether nothing but the leaders and ISRs of the partitions can make a write or a read fail. */
+export function clientsWork(overview: ClusterOverview, warnings: Warnings): boolean {
+  return hasNoOtherTrouble(overview) && !hasEffects(overview, warnings);
 }
 
 interface HeaderOptions {
@@ -157,9 +168,14 @@ const faultsOfWrites: readonly FaultKind[] = ['cut', 'delay', 'full-disk', 'lose
 
 /** False also if the partitions are healthy but clients are blocked, writes can fail, or a copy lacks partitions. */
 function looksHealthy(overview: ClusterOverview): boolean {
-  const { partitionCount, problems, lostRecords, internalTopicTraps, controller, copy, faults } = overview;
+  const { partitionCount, problems, lostRecords } = overview;
   const hasProblems = lostRecords > 0 || Object.values(problems).some((count) => count > 0);
-  if (partitionCount === 0 || hasProblems || areClientsBlocked(overview) || internalTopicTraps) return false;
+  return partitionCount > 0 && !hasProblems && hasNoOtherTrouble(overview);
+}
+
+function hasNoOtherTrouble(overview: ClusterOverview): boolean {
+  const { internalTopicTraps, controller, copy, faults } = overview;
+  if (areClientsBlocked(overview) || internalTopicTraps) return false;
   const mayFailWrites = faults.some(({ kind }) => faultsOfWrites.includes(kind));
   return controller.available && copy?.facts.topics !== 'missing' && !mayFailWrites;
 }
@@ -175,7 +191,7 @@ function* countTexts(
   const topics: Phrase = topicCount === 1 ? ['1 topic'] : ['{0} topics', topicCount];
   const totals: Phrase = ['{0}, {1}', topics, countPhrase(partitionCount, 'partition')];
   const problems = problemText(overview, { paint, translate }, omitted);
-  if (partitionCount > 0) {
+  if (partitionCount > 0 && !omitted.has('counts')) {
     if (problems !== undefined) yield translate(['{0}: {1}', totals, problems]);
     else
       yield looksHealthy(overview) && !hasEffects

@@ -5,11 +5,11 @@ import type { Canvas } from '../../common/command/printing/canvas';
 import { urgencyOf } from '../status/brokers';
 import { brokersInShort, brokerTable, groupTable } from '../status/draw';
 import { type EventOverview, eventLine, eventLines } from '../status/events';
+import { balanceRows, balanceTable, joinedRows, problemRows, problemTable } from '../status/largeCluster';
 import { noOmissions, type Omissions } from '../status/omissions';
 import type { ClusterOverview } from '../status/overview';
 import { partitionTable } from '../status/partitionTable';
 import { headerTexts } from '../status/summary';
-import { topicTable } from '../status/topicTable';
 import type { HistoryPosition } from './historyReplay';
 import type { ScreenData } from './screenData';
 import type { ViewOptions } from './viewOptions';
@@ -63,9 +63,12 @@ export function screenLines(content: Content, options: ViewOptions, style: TextS
   const gap = rows >= tallRows ? 1 : 0;
   const height = rows - 1 - head.length;
   const canvas = { ...style, columns, isNarrow: columns < narrowColumns };
+  const { overview, topicCounts } = content;
+  const list = partitionList(overview, options.scrollOffset, canvas);
+  const isLarge = list.lines.length > height - 1 - 2 * gap && topicCounts.length > 0 && overview.partitionCount > 1;
   const parts: Parts = {
-    brokers: brokerPart(content.overview, canvas),
-    partitions: partitionPart(content, options.scrollOffset, height - 1 - 2 * gap, canvas),
+    brokers: isLarge ? balancePart(content, canvas) : brokerPart(overview, canvas),
+    partitions: isLarge ? problemPart(topicCounts, list, canvas) : list,
     groups: tablePart(content.overview.groups, (subset) => groupTable(subset, canvas), canvas),
     events: eventPart(content.overview, canvas),
     logs: logPart(content.logLines, canvas),
@@ -104,7 +107,7 @@ function brokerPart({ brokers }: ClusterOverview, canvas: Canvas): Part {
   const byUrgency = brokers.toSorted((one, other) => urgencyOf(other) - urgencyOf(one));
   const failedCount = brokers.filter((broker) => urgencyOf(broker) > 0).length;
   const withRows = (count: number): readonly string[] => [
-    ...(count > 0 ? brokerTable(byUrgency.slice(0, count), canvas) : []),
+    ...(count > 0 ? brokerTable(byUrgency.slice(0, count), canvas, /* hasLegend */ false) : []),
     ...(count < brokers.length ? [brokersInShort(byUrgency.slice(count), count > 0, canvas)] : []),
   ];
   const shortenTo = (height: number): readonly string[] => {
@@ -117,36 +120,41 @@ function brokerPart({ brokers }: ClusterOverview, canvas: Canvas): Part {
   return { lines, minHeight: 1, urgentHeight: withRows(failedCount).length, shortenTo };
 }
 
-/**
- * All partitions if they fit. Otherwise a row for each topic, and the worst partitions.
- * @param scrollOffset the number of partitions above the first visible one. They are not in `overview.partitions`
- * @param maxHeight the lines that the part can get at most
- */
-function partitionPart(
-  { overview, topicCounts }: Content,
+/** What each broker leads and should lead, for a cluster whose partitions do not fit. */
+function balancePart({ overview: { brokers }, topicCounts }: Content, canvas: Canvas): Part {
+  const rows = balanceRows(brokers, topicCounts);
+  const lines = [...balanceTable(rows, canvas)];
+  const joined = tablePart(joinedRows(rows), (subset) => balanceTable(subset, canvas), canvas);
+  const shortenTo = (height: number): readonly string[] => {
+    if (height < minHeight) return [brokersInShort(brokers, false, canvas)];
+    return joined.lines.length <= height ? joined.lines : joined.shortenTo(height);
+  };
+  return { lines, minHeight: 1, urgentHeight: lines.length, shortenTo };
+}
+
+/** @param scrollOffset the number of partitions above the first visible one. They are not in `overview.partitions` */
+function partitionList(
+  { brokers, partitions, partitionCount }: ClusterOverview,
   scrollOffset: number,
-  maxHeight: number,
   canvas: Canvas,
 ): Part {
-  const { brokers, partitions, partitionCount } = overview;
   if (partitionCount === 0)
     return { lines: [canvas.translate(['No topics yet.'])], minHeight: 1, urgentHeight: 1, shortenTo: () => [] };
   const totalCount = Math.max(0, partitionCount - scrollOffset);
   const list = tablePart(partitions, (subset) => partitionTable(subset, brokers, canvas), canvas, totalCount);
-  if (list.lines.length <= maxHeight || topicCounts.length === 0) return { ...list, urgentHeight: list.lines.length };
-  const topics = tablePart(
-    topicCounts.slice(0, maxHeight),
-    (subset) => topicTable(subset, canvas),
-    canvas,
-    topicCounts.length,
-  );
+  return { ...list, urgentHeight: list.lines.length };
+}
+
+/** The problems by their kind, and then the worst partitions. */
+function problemPart(topics: Content['topicCounts'], list: Part, canvas: Canvas): Part {
+  const problems = tablePart(problemRows(topics), (subset) => problemTable(subset, topics.length, canvas), canvas);
   const shortenTo = (height: number): readonly string[] => {
-    const listHeight = height - topics.lines.length;
-    if (listHeight < 0) return topics.shortenTo(height);
-    return listHeight < minHeight ? topics.lines : [...topics.lines, ...list.shortenTo(listHeight)];
+    const listHeight = height - problems.lines.length;
+    if (listHeight < 0) return problems.shortenTo(height);
+    return listHeight < minHeight ? problems.lines : [...problems.lines, ...list.shortenTo(listHeight)];
   };
-  const urgentHeight = topics.lines.length + minHeight + 2;
-  return { lines: [...topics.lines, ...list.lines], minHeight, urgentHeight, shortenTo };
+  const urgentHeight = Math.min(Math.max(minHeight, problems.lines.length), 2 * minHeight);
+  return { lines: [...problems.lines, ...list.lines], minHeight, urgentHeight, shortenTo };
 }
 
 /** The last important lines of all nodes' logs, each with its node. */

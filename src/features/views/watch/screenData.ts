@@ -4,18 +4,17 @@ import { isInternalTopic } from '../../../sim/model/topicNames';
 import type { LogTail, TailLine } from '../../../sim/nodeLogs/logTail';
 import { dueEvents } from '../../../sim/timers/dueEvents';
 import { type Alert, alertsOf } from '../status/alerts';
-import { lastEvents } from '../status/events';
+import { lastEvents, toldEvents } from '../status/events';
 import { type ClusterOverview, clusterOverview } from '../status/overview';
 import type { TopicCounts } from '../status/partitions';
 import { withTimerPlan } from '../status/scheduled';
-import { summarizedTopics } from '../status/topicTable';
 import { type HistoryPosition, type HistoryReplay, moveInHistory } from './historyReplay';
 import type { ScreenInfo, ViewOptions } from './viewOptions';
 
 /** The cluster as the screen shows it: now, or at an earlier moment. */
 export interface ScreenData extends Pick<ScreenInfo, 'topics' | 'lastOffset'> {
   readonly overview: ClusterOverview;
-  /** See `summarizedTopics`. */
+  /** The selected topics. Empty if the user has asked for partitions. */
   readonly topicCounts: readonly TopicCounts[];
   readonly alerts: readonly Alert[];
   /** The last important lines of the nodes' log files. */
@@ -58,11 +57,12 @@ export function readScreenData(
     overview: {
       ...overview,
       partitions: overview.partitions.slice(scrollOffset),
-      events: lastEvents(view, rows, translate, position?.offset).map((event) => withTimerPlan(view, event, translate)),
+      events: toldEvents(view, rows, (count) => lastEvents(view, count, translate, position?.offset)).map((event) =>
+        withTimerPlan(view, event, translate),
+      ),
     },
     // The user who selects a topic, sorts or scrolls has asked for partitions.
-    topicCounts:
-      (topicFilter !== '' && topics.length === 1) || byName || scrollOffset > 0 ? [] : summarizedTopics(topics),
+    topicCounts: (topicFilter !== '' && topics.length === 1) || byName || scrollOffset > 0 ? [] : topics,
     alerts: alertsOf(shownView),
     logLines: nodeLogTail?.linesAt(view, position?.offset) ?? [],
     position,

@@ -1,19 +1,17 @@
-// The JSON of `explain`, as short text. One run of the trials gives both the page and the fields that it does not show.
+// The JSON of `explain`, as short text.
 import { english } from '../../../../src/base/text/phrase';
 import { timeText } from '../../../../src/base/text/timeText';
 import type { Diagnosis } from '../../../../src/features/advice/explain/diagnosis/diagnosis';
 import { printDiagnoses } from '../../../../src/features/advice/explain/diagnosis/diagnosisPage';
 import type { PartitionAnswer } from '../../../../src/features/advice/explain/partition/partition';
-import { printPartition } from '../../../../src/features/advice/explain/partition/partitionPage';
 import type { ExplainPrinter } from '../../../../src/features/advice/explain/printer';
-import { causePhrase } from '../../../../src/sim/story/causeText';
 
-/** The page of a partition, and then its other fields. */
-export function partitionLines(answer: PartitionAnswer): string[] {
+/** The page of a partition, and then the fields that only its JSON has. */
+export function partitionLines(page: readonly string[], answer: PartitionAnswer): string[] {
   const { writes, offline, preferred, reassignment, diagnoses } = answer;
   const { minIsr, isTopics, ...ofWrites } = writes;
   return [
-    ...printed((printer) => printPartition(printer, answer)),
+    ...page.filter((line) => !/^(?: {2}2026-01-01 UTC)?$/.test(line)).map(shortened),
     ...fieldLines({
       writes: ofWrites,
       offline,
@@ -27,7 +25,7 @@ export function partitionLines(answer: PartitionAnswer): string[] {
 export function diagnosisLines(diagnoses: readonly Diagnosis[]): string[] {
   if (diagnoses.length === 0) return ['no diagnosis'];
   return diagnoses.flatMap((each) => [
-    ...printed((printer) => printDiagnoses(printer, [each])).map((line) => line.slice(2)),
+    ...printed((printer) => printDiagnoses(printer, [each], true)),
     ...diagnosisFields(each),
   ]);
 }
@@ -42,18 +40,23 @@ function diagnosisFields({ kind, subject, endsAtMs, causes, repairs }: Diagnosis
   return fieldLines({ [kind]: fields });
 }
 
-/** A sentence has one line. The date and the options of a topic's creation are left out. */
+/** A sentence has one line. */
 function printed(print: (printer: ExplainPrinter) => void): string[] {
   const lines: string[] = [];
   const printer: Partial<ExplainPrinter> = {
     printText: (text, indent = 0) => lines.push(' '.repeat(indent) + english(text)),
-    printHeading: (text) => lines.push(english(text)),
+    printPainted: (text, _, indent = 0) => lines.push(' '.repeat(indent) + english(text)),
+    printClause: (text, indent) => lines.push(' '.repeat(indent) + english(text)),
+    beginBlock: (title) => title && lines.push(english(title)),
     printCommands: (commands, indent = 2) => lines.push(...commands.map((each) => `${' '.repeat(indent)}$ ${each}`)),
-    printEvent: ({ timeMs, subject, what, cause }) =>
-      lines.push(`  ${timeText(timeMs)} ${subject}: ${what} (${english(causePhrase(cause))})`),
   };
   print(printer as ExplainPrinter);
-  return lines.map((line) => line.replace(/2026-01-01 (\S+) UTC/g, '$1').replace(/(\(by kafka-(?!lab)\S+) .*/, '$1)'));
+  return lines.map(shortened);
+}
+
+/** Without the date, and without the options of a topic's creation. */
+function shortened(line: string): string {
+  return line.replace(/2026-01-01 (\S+) UTC/g, '$1').replace(/( \$ kafka-topics) .*/, '$1');
 }
 
 function fieldLines(fields: object): string[] {

@@ -6,7 +6,7 @@ import { diagnosisLines, partitionLines } from './answerText';
 
 /**
  * `explain` shows its whole page. With the state of the partitions beside it, a reader can judge the page.
- * - `answer t-0` shows the page of a partition in a short form, with the fields that only the JSON has.
+ * - `answer t-0` shows the whole page of a partition, with the fields that only the JSON has.
  * - `diagnose WORDS` shows only the diagnoses of `explain WORDS`.
  * - `copy OPTIONS | LINE | ...` copies a cluster from these lines of Kafka's tools.
  */
@@ -17,7 +17,8 @@ export class PagePlayer extends ClusterPlayer {
     if (name === 'answer' || name === 'diagnose') {
       const output = await super.run(['show explain', ...words, '--format json'].join(' '));
       const { data } = JSON.parse(output.join('\n'));
-      return (name === 'answer' ? partitionLines(data) : diagnosisLines(data.diagnoses ?? [])).map(
+      const page = name === 'answer' ? await super.run(['show explain', ...words, '--all'].join(' ')) : [];
+      return (name === 'answer' ? partitionLines(page, data) : diagnosisLines(data.diagnoses ?? [])).map(
         (line) => `  ${line}`,
       );
     }

@@ -109,7 +109,7 @@ test('a move that ZooKeeper has forgotten gets its reason and a fix', async () =
   plan('t', { replicas: [2] });
   await run('broker stop 3', move, elect(), 'clock advance 10m');
   const line = 'Reassignment of partition t-0 is still in progress.';
-  expect(await run(`explain --line "${line}"`)).toContain('The move of t-0 waits: its new replicas are in sync');
+  expect(await run(`explain --line "${line}"`)).toContain('The controller does not look at the move again');
   expect((await data('explain t-0')).reassignment.recovery).toEqual({
     endsAtMs: null,
     repair: [['zookeeper-shell', 'localhost:2181', 'delete', '/controller']],
@@ -165,9 +165,9 @@ test('a power failure cannot remove deleted records, and a new topic has none of
     `kafka-topics ${servers} --delete --topic t`,
     `kafka-topics ${servers} --create --topic t --replica-assignment 1`,
   );
-  expect(await run('produce t a b c', 'explain t-0')).toContain('would remove 3 records');
+  expect(await run('produce t a b c', 'explain t-0 --all')).toContain('would remove 3 records');
   plan('t', { offset: -1 });
-  expect(await run(`kafka-delete-records ${servers} --offset-json-file plan.json`, 'explain t-0')).not.toContain(
+  expect(await run(`kafka-delete-records ${servers} --offset-json-file plan.json`, 'explain t-0 --all')).not.toContain(
     'would remove',
   );
 });
@@ -199,7 +199,7 @@ test('problems are named by their effects', async () => {
     /no majority: it needs 2 of 3 voters, but node 101 is not running, node 102 .* wait: g\. Transactions cannot start/;
   expect(await onTerminal('status')).toMatch(effects);
   expect(await run('explain')).toMatch(
-    /no majority: .* The groups in \S+ cannot join .* The transactions in \S+ cannot/,
+    /^The groups in \S+ cannot join .* no majority.* kafka-lab explain __transaction_state-/,
   );
   expect(await run('status')).toMatch(effects);
 });
@@ -211,19 +211,17 @@ test('a topic shows its settings, its problems and a rack that its replicas shar
   );
   await run('broker stop 3', 'broker start 3 --broker-config broker.rack=b');
   expect(await onTerminal('status')).toContain('Risk: Replicas of t-0 share a rack');
-  const page = await run('broker stop 2', 'explain t');
+  const page = await run('broker stop 2', 'explain t --all');
   expect(page).toContain('Topic t: 2 partitions, replication factor 2 Its own settings: min.insync.replicas=2');
-  expect(page).toMatch(
-    /The leader refuses acks=all: the ISR of t-0.* The ISR of t-0 lacks replica 2: broker 2 was stopped by/,
-  );
-  expect(page).toMatch(/Broker 3 in rack b leads 0.*Risk: Replicas of t-0 share a rack.*needs every replica/);
+  expect(page).toMatch(/^t-0 refuses writes with acks=all.* Broker 2 has been stopped since/);
+  expect(page).toMatch(/Risk: Replicas of t-0 share a rack.*needs every replica.*Broker 3 in rack b leads 0/);
 });
 
 test('a topic that shares its name with a term is explained too', async () => {
   const { run } = await clusterWith('1');
   await run(`kafka-topics ${servers} --create --topic leader --replica-assignment 1`);
   expect(await run('explain leader')).toMatch(/^Leader .* Topic leader: 1 partition/);
-  expect(await run('explain topic leader')).toMatch(/^Topic leader/);
+  expect(await run('explain topic leader')).toMatch(/^Every partition of leader/);
 });
 
 test('the ledger says why acks=1 lost nothing, and its advice shows a loss', async () => {
@@ -276,7 +274,7 @@ test("a topic's own value is shown if it hides the value of one broker", async (
 test('a cluster that is too big for trials does not claim that a waiting write times out', async () => {
   const { run } = await clusterWith('1:2');
   await run(`kafka-topics ${servers} --create --topic big --partitions 5000 --replication-factor 1`);
-  const text = await run('fault slow-follower 2', 'controller kill 101', 'explain t-0');
+  const text = await run('fault slow-follower 2', 'controller kill 101', 'explain t-0 --all');
   expect(text).toContain('These writes may time out.');
 });
 

@@ -47,11 +47,11 @@ test('controllers without the voters elect one that has them, and none of their 
   expect(await leader()).toMatch(/LeaderId: +102/);
 });
 
-test('explain proves that the missing voters keep the controllers from an election', async () => {
+test('explain says that the missing voters keep the controllers from an election', async () => {
   const user = new User();
   await user.ok('kafka-lab init --seed 7');
   for (const id of [101, 102, 103]) await restartWithoutVoters(user, 'controller', id);
-  expect(await user.ok('kafka-lab explain')).toMatch(/proved on a copy: the running controllers lack/);
+  expect(await user.ok('kafka-lab explain')).toMatch(/Why\s+The running controllers lack/);
 });
 
 const withoutVoters = (text: string) => text.replaceAll(/VOTERS: .*/g, 'BOOTSTRAP_SERVERS: k1:9093,k2:9093,k3:9093');

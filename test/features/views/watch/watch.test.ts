@@ -80,7 +80,7 @@ describe('the screen', () => {
     expect(shown(50)).toContain('Last log lines');
   });
 
-  test('gives each topic a row if the partitions do not fit, and a selected topic all its partitions', async () => {
+  test('groups the problems if the partitions do not fit, and a selected topic all its partitions', async () => {
     await console.ok('kafka-topics --bootstrap-server localhost:9093 --create --topic big --partitions 48');
     const style = { paint: await loadPaint(undefined), translate: english };
     const shown = (rows: number, options: ViewOptions) => {
@@ -90,11 +90,11 @@ describe('the screen', () => {
       return screenLines(content, options, style, { columns: 80, rows }).join('\n');
     };
     for (const rows of [10, 24]) {
-      expect(shown(rows, initialOptions)).toMatch(/^broken +10 +2 .*\nbig +48 .*\nquiet +2 /m);
+      expect(shown(rows, initialOptions)).toMatch(/^offline +2 +broken$/m);
       expect(shown(rows, initialOptions)).toMatch(/^1 +killed|^Brokers: 1 killed/m);
     }
     expect(shown(18, { ...initialOptions, topic: 'broken' }).match(/^broken-\d /gm)).toHaveLength(10);
-    expect(shown(24, { ...initialOptions, scrollOffset: 1 })).not.toContain('Topic ');
+    expect(shown(24, { ...initialOptions, scrollOffset: 1 })).not.toContain('Topics');
   });
 
   test('shows no empty table', async () => {

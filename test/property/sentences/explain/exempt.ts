@@ -2,32 +2,28 @@ import { claim, type Output } from '../judge';
 
 /** These claim nothing, so the search passes over their lines. */
 export const titles = [
-  ...['What fails now:', 'Other problems:', 'The last command that changed something:', 'What happened after it:'],
-  ...['Why the ISR is not full:', 'Why it has no leader:', 'Partitions with problems:', 'Its own settings:'],
-  ...['Fixes, tested on a copy of this cluster:', 'Writes that arrive at the leader:', 'In short:'],
+  ...['The last command that changed something:', 'What happened after it:', 'Its own settings:'],
+  ...['Who can lead:', 'Writes that arrive at the leader:'],
 ];
 
 export const pointers = [
-  ...['Explain the present state: {0}', 'More: {0}', 'Also: {0}', 'The cause for {0}:'],
+  ...['Explain the present state: {0}', 'More: {0}', 'Also: {0}', 'More notes ({0}) and details: {1}'],
+  ...['History and other fixes: {0}', 'History, disks and other fixes: {0}', 'The last command and its effects: {0}'],
+  ...['Settings, replicas and other fixes: {0}', 'Its commands are long. See them: {0}'],
   ...['... and {0} more of this kind', '... and {0} more: kafka-lab events', '{0} similar events, for example {1}'],
-  'Each fix was tested alone. Apply one, and then ask again.',
   'Retention deletes only whole segments.',
 ];
 
 export const exempt: Output['exempt'] = {
   'it is a title': titles,
   'it is a pointer, a general rule, a list of names or a quoted event': pointers,
-  'it is a label': ['Broker {0}', 'producer {0}', 'because {0}', 'time passed', '{0} (offset {1})'],
+  'it is a label': ['Broker {0}', 'producer {0}', '{0} (offset {1})'],
   'it is a refusal, or only another command prints it': [
     'No command has changed anything yet. Explain a word: kafka-lab explain isr',
     'Topic {0} has {1}. With --if-not-exists, it would stay as it is.',
   ],
-  'it is the short form of judged sentences, on a full screen': [
-    ...['{0} Cause: {1}. See: {2}', '{0} It ends by itself at {1}. See: {2}', 'as above', '{0} also shows {1}.'],
-    ...['1 more fix', '{0} more fixes', '1 other problem', '{0} other problems', 'the last command'],
-  ],
+  'it is the short form of judged sentences, on a full screen': ['not running: {0}'],
   [claim('a repair ends its symptom')]: [
-    'Remove the cause.',
     'Add replicas with a reassignment, up to {0} in a partition.',
     '{0} The plan has only {1}, so ask again afterwards.',
     '{0} The plan has {1} partitions.',
@@ -48,17 +44,10 @@ export const exempt: Output['exempt'] = {
   [claim('the cleaner runs on time')]: ['The closed segments from offset {0} on wait for the cleaner ({1}).'],
   [claim('a move has a reason')]: ['a throttle limits how fast broker {0} copies the log'],
   'property/mixed tests the outcome of each fix': ['{0} recovered', '{0} recovering only later ({1})'],
-  'it words a cause, and property/claimsCauses tests that the planted cause is named': [
-    '{0} has a full disk',
-    '{0} could not start: {2} (kafka-lab log {1})',
-    '{0}, and it is not registered',
-    '{0}, so the quorum has no majority',
+  'it words an obstacle, and property/claimsCauses tests that the planted one is named': [
     'the controller does not look at the move again',
-    'no batch fits into {0}',
-    'the replication factor is {0}, so the ISR never reaches min.insync.replicas={1}',
+    '{0}, and it is not registered',
     '{0}. A throttle also limits {1}',
-    'a throttle will limit how fast {0} can catch up',
-    '{0} does not fit {1}',
   ],
   [claim('a failed start has a cause')]: [
     ...['Cause: {0}.', 'See: kafka-lab log {0} --level ERROR', 'A start of a node has failed. {0}'],
@@ -71,11 +60,11 @@ export const exempt: Output['exempt'] = {
   'no play has a copy of a real cluster, a compose file, a server.properties of its own or a real client': [
     'This is a copy of a real cluster, without its records, its history and its epochs.',
     'This was so when the real cluster was copied. The copy does not know why.',
-    'Broker {0} becomes the leader. This may lose acknowledged records. The copy cannot know how many.',
-    'Broker {0} becomes the leader. It has all committed records, unless its disk has lost some.',
+    'The copy cannot know how many acknowledged records it loses.',
+    'That broker has all committed records, unless its disk has lost some.',
+    'the copy has no active controller. It is unknown whether the real cluster has one',
     'The copy does not know which broker was last in the ISR.',
     'The copy does not know which records the real disks have.',
-    'It is unknown whether the real cluster has an active controller. The copy has none, so it elects no leader.',
     ...['the value in this copy', 'assumed, not read', 'broker {0} was outside the ISR when the cluster was copied'],
     '{0}. Containers and clients outside them usually need separate listeners',
     'To keep the records, change the settings in the present containers instead (tested on a copy):',
@@ -85,20 +74,5 @@ export const exempt: Output['exempt'] = {
     'Put controller.quorum.voters back into their settings, and restart them.',
     'A client may have created topic {0} automatically at {1}, by asking for the missing topic ({2}).',
     "Retention counts from the producer's timestamp, here {0}, and not from the write.",
-  ],
-  'no play produces it, and it has no judge yet': [
-    'It has never had a leader, so it has no records.',
-    'The controller has not learned that this replica is unavailable.',
-    'The log starts at offset {0}.',
-    'Without its oldest segment the log would be below that limit, so the segment stays.',
-    'The cleaner stops at the last stable offset, {0}. Later records are not decided.',
-    'It takes {0} offline.',
-    '{0} is assigned to {1}, which this cluster does not have',
-    'While producers write {1} bytes/s and it copies only {2}, broker {0} never catches up.',
-    'While producers write {1} bytes/s and the throttle allows only {2}, broker {0} never catches up.',
-    '{0} replicas need as many brokers, but the cluster has {1}.',
-    'Add brokers.',
-    'Move the group to the first offset that it has not read. The missing records do not return.',
-    'it is catching up',
   ],
 };

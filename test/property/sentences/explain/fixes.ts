@@ -3,16 +3,14 @@
 import { type Hearing, type Judges, judge, type Verdict } from '../judge';
 import type { Moment, Written } from '../moment';
 import { lostBeyond, restMs } from '../report/losses';
-import { hasNoLeader, holdsForAll, isDisturbed } from '../trials';
-import { counted, restOfLine, textLike } from '../values';
+import { hasNoLeader, holdsForAll, isDisturbed, runs } from '../trials';
+import { counted, duration, number, otherSentence, restOfLine, textLike } from '../values';
 import { failsWrite } from './symptoms';
 
 /** The cluster at rest after the fix. Undefined if the fix writes a file, or a pending command would interfere. */
 async function afterFix({ now, commands }: Hearing): Promise<Moment | undefined> {
   if (isDisturbed(now, restMs) || commands.some((each) => each.startsWith('echo '))) return undefined;
-  let fixed = now;
-  for (const each of commands) fixed = await fixed.after(each);
-  return fixed.later(restMs);
+  return (await afterCommands(now, commands)).later(restMs);
 }
 
 const aboutFix = (
@@ -42,9 +40,74 @@ const losesRecords = (isCounted: (record: Written, subject: string) => boolean) 
     return lost.filter((each) => isCounted(each, subject)).length === count;
   });
 
+async function afterCommands(now: Moment, commands: readonly string[]): Promise<Moment> {
+  let then = now;
+  for (const each of commands) then = await then.after(each);
+  return then;
+}
+
 export const fixJudges: Judges = {
-  'It loses {0}.': losesRecords(() => true),
-  'But other partitions lose {0}.': losesRecords(({ partition }, subject) => partition !== subject),
+  'Fix that loses {0}: {1}': judge(
+    [textLike('\\d+ records?|"[^"]*"(?:, "[^"]*")*'), otherSentence],
+    async (hearing, what) => {
+      const { now, lines, line } = hearing;
+      const fixed = await afterFix(hearing);
+      // The sentences below such a title say which records it counts.
+      const hasDetails = /^(?:You lose|Other partitions)/.test(lines[lines.indexOf(line) + 1] ?? '');
+      if (!fixed || hasOwnTopics(now) || hasDetails) return undefined;
+      if (!what.startsWith('"'))
+        return (await lostBeyond(fixed, await now.later(restMs))).length === Number.parseInt(what, 10);
+      const lost = (await fixed.lostRecords()).map(({ value }) => `"${value}"`);
+      return what.split(', ').every((value) => value.endsWith('..."') || lost.includes(value));
+    },
+  ),
+  'Other partitions lose {0}.': losesRecords(({ partition }, subject) => partition !== subject),
+  '{0} after {1}': judge([otherSentence, duration], async ({ now, commands, line, subject }, _, wait) => {
+    const id = /broker (\d+) leads/.exec(line)?.[1];
+    if (!id || isDisturbed(now, restMs) || commands.some((each) => each.startsWith('echo '))) return undefined;
+    const then = await (await afterCommands(now, commands)).later(wait.maxMs);
+    return then.partition(subject).listedLeader === Number(id);
+  }),
+  'Meanwhile: {0}.': judge([restOfLine], async ({ now, commands }, troubles) => {
+    const stopped = await afterCommands(
+      now,
+      commands.slice(0, commands.findLastIndex((each) => / stop /.test(each)) + 1),
+    );
+    const names = troubles.match(/\w+-\d+/g)!;
+    return holdsForAll(
+      names,
+      (name) => hasNoLeader(stopped.partition(name)) || failsWrite(stopped, stopped.partition(name)),
+    );
+  }),
+  'Add brokers.': judge([], async (hearing) => {
+    const fixed = await afterFix(hearing);
+    return fixed && fixed.brokers.length > hearing.now.brokers.length;
+  }),
+  'Move the group to the first offset that it has not read. The missing records do not return.': judge(
+    [],
+    async ({ now, commands }) => {
+      if (!now.server) return undefined;
+      const fixed = await afterCommands(now, commands);
+      const group = /--group (\S+)/.exec(commands[0]!)![1];
+      const problems = (fixed.stored.offsetProblems ?? []).filter((each) => each.group === group);
+      return problems.every(({ kind }) => kind === 'expired' || kind === 'lost');
+    },
+  ),
+  'Careful: broker {0} lacks {1} ({2}), and may lead when it returns.': judge(
+    [number, counted('record'), textLike('[^)]+')],
+    async ({ now }, id, count, names) => {
+      if (names.includes('...') || names.includes('__')) return undefined;
+      const lacking = (await now.records()).filter(
+        ({ partition, heldBy, promised, fate }) =>
+          names.split(', ').includes(partition) &&
+          promised &&
+          !heldBy.includes(id) &&
+          heldBy.length > 0 &&
+          fate !== 'deleted',
+      );
+      return !runs(now.node(id)) && lacking.length === count;
+    },
+  ),
   'If you only wait, you lose {0} after an acknowledgement ({1}).': judge(
     [counted('record'), textLike('[^)]+')],
     async ({ now, line, lines, subject }, count, names) => {

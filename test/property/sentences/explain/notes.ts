@@ -210,16 +210,6 @@ export const noteJudges: Judges = {
       );
     },
   ),
-  'Note: {0}. After its restart it is not in the ELR, so a clean election waits for {1}.': judge(
-    [clause, nodes],
-    async ({ now, subject }, problem, awaited) => {
-      const [id] = idsIn(problem);
-      const { elr } = now.partition(subject);
-      if (now.node(id!).process !== 'killed' || !awaited.ids.every((each) => elr.includes(each))) return false;
-      const started = await now.after(`kafka-lab broker start ${id}`);
-      return started.node(id!).state === 'alive' ? !started.partition(subject).elr.includes(id!) : undefined;
-    },
-  ),
   'The cluster lacks {0}.': judge([nodes], ({ now }, { ids }) =>
     holdsForAll(ids, (id) => !runs(now.node(id)) || now.node(id).state !== 'alive'),
   ),

@@ -3,17 +3,29 @@
 import { type Hearing, type Judges, judge, partOfValue } from '../judge';
 import { idsIn, type Partition } from '../moment';
 import { runs } from '../trials';
-import { counted, listOf, number, numbers, otherSentence, partitionList, textLike, word } from '../values';
+import { counted, listOf, number, numbers, otherSentence, partitionList, partitions, textLike, word } from '../values';
 
 /** Those of the page's topic, or else all. */
 function partitionsOf({ now, lines }: Hearing): readonly Partition[] {
-  const topic = /^Topic (\w+):/.exec(lines[0]!)?.[1];
+  const topic = lines.map((line) => /^(?:Topic|Every partition of) (\w+)[: ]/.exec(line)?.[1]).find(Boolean);
   return now.allPartitions.filter((each) => topic === undefined || each.topic === topic);
 }
 
 const isDisplaced = ({ listedLeader, replicas }: Partition) => listedLeader !== null && listedLeader !== replicas[0];
 
 export const overviewJudges: Judges = {
+  'The preferred leader runs, but does not lead {0}.': judge([partitions], ({ now }, { count, names }) => {
+    const awaiting = now.allPartitions.filter((each) => isDisplaced(each) && runs(now.node(each.replicas[0]!)));
+    return count <= awaiting.length && names.every((name) => awaiting.some((each) => each.name === name));
+  }),
+  'Fix: an election makes it the leader of {0}': judge([counted('partition')], async ({ now, commands }, count) => {
+    if (commands.length > 1) return undefined;
+    const elected = await now.after(commands[0]!);
+    return (
+      now.allPartitions.filter((each) => isDisplaced(each) && !isDisplaced(elected.partition(each.name))).length ===
+      count
+    );
+  }),
   'Topic {0}: {1}, replication factor {2}': judge(
     [word, counted('partition'), numbers],
     (hearing, _, count, factors) => {
@@ -43,34 +55,8 @@ export const overviewJudges: Judges = {
       );
     },
   ),
-  'The preferred leader runs, but does not lead in {0}:': judge([counted('partition')], (hearing, count) => {
-    const { now } = hearing;
-    // A partition that moves, or whose leader does not answer, has a diagnosis of its own.
-    if ('reassignments' in now.stored || now.hasFault('cut')) return undefined;
-    const isAlive = (id: number | null) => now.node(id!).state === 'alive';
-    return (
-      partitionsOf(hearing).filter(
-        (each) => isDisplaced(each) && isAlive(each.listedLeader) && runs(now.node(each.replicas[0]!)),
-      ).length === count
-    );
-  }),
   'It must first return to the ISR of {0}.': judge([partitionList], ({ now }, { names }) =>
     names.map((name) => now.partition(name)).every(({ replicas, isr }) => !isr.includes(replicas[0]!)),
-  ),
-  'An election makes it the leader of {0} now, tested on a copy:': judge(
-    [counted('partition')],
-    async (hearing, count) => {
-      const { now } = hearing;
-      const servers = now.brokers.map(({ address }) => address).join();
-      const elected = await now.after(
-        `kafka-leader-election --bootstrap-server ${servers} --election-type preferred --all-topic-partitions`,
-      );
-      if (!now.server) return undefined;
-      return (
-        partitionsOf(hearing).filter((each) => isDisplaced(each) && !isDisplaced(elected.partition(each.name)))
-          .length === count
-      );
-    },
   ),
   'It changed no broker, leader or configuration.': judge([], async ({ now, before, command: typed }) => {
     if (now.result.exitCode !== 0 || /undo|redo|explain/.test(typed)) return undefined;

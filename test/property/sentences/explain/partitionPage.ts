@@ -86,8 +86,12 @@ const isBehind = judge([number, number, number], (hearing, id) => !partitionOf(h
 const hasNoController = judge([], ({ now }) => !now.stored.controller.available || now.hasFault('cut'));
 
 export const partitionPageJudges: Judges = {
+  'It has never had a leader, so it has no records.': judge([], async (hearing) => {
+    const events = await hearing.now.data(`events ${hearing.subject} --all`);
+    return partitionOf(hearing).logs.length === 0 && !events.some(({ kind }) => /election|offline/.test(kind));
+  }),
   '{0}: leader {1}, replicas {2}, ISR {3}, leader epoch {4}': judge(
-    [partitionName, word, ids, ids, number],
+    [partitionName, word, ids, ids, textLike('-?\\d+')],
     isDescribedAs,
   ),
   '{0}: leader {1}, replicas {2}, ISR {3}, ELR {5}, leader epoch {4}': judge(
@@ -97,21 +101,6 @@ export const partitionPageJudges: Judges = {
   'It has no leader': judge([], (hearing) => partitionOf(hearing).listedLeader === null),
   'Broker {0} leads it': judge([number], (hearing, id) => partitionOf(hearing).listedLeader === id),
   'Broker {0} is not in the ISR': judge([number], (hearing, id) => !partitionOf(hearing).isr.includes(id)),
-  'Broker {0} is the leader, but has missed the new leader epoch:': judge([number], (hearing, id) =>
-    leadsInOldEpoch(hearing.now, partitionOf(hearing), id),
-  ),
-  'Broker {0} is still listed as the leader, but does not answer:': judge(
-    [number],
-    (hearing, id) => partitionOf(hearing).listedLeader === id && failsWrite(hearing.now, partitionOf(hearing), '1'),
-  ),
-  'Broker {0} is the preferred leader, but broker {1} leads:': judge([number, number], (hearing, preferred, id) => {
-    const { listedLeader, replicas } = partitionOf(hearing);
-    return listedLeader === id && replicas[0] === preferred && id !== preferred;
-  }),
-  '{0}, so a clean election cannot choose it': judge([textLike('[^.]+')], (hearing) => {
-    const { isr, replicas } = partitionOf(hearing);
-    return !isr.includes(replicas[0]!) || hearing.now.node(replicas[0]!).state !== 'alive';
-  }),
   'On {0}, the disk has no record of this partition.': judge([nodes], (hearing, named) =>
     endsAt(hearing, named.ids, 0),
   ),
@@ -148,13 +137,6 @@ export const partitionPageJudges: Judges = {
   ),
   'The controller may elect it, because of {0} ({1}).': uncleanSetting(true),
   'The controller does not elect it, because of {0} ({1}).': uncleanSetting(false),
-  'The cluster has not noticed yet, because the session of the broker has not expired.': judge(
-    [],
-    (hearing) => hearing.now.node(partitionOf(hearing).listedLeader!).state === 'silent',
-  ),
-  "It does not get the controller's decisions, so its metadata is old or empty.": judge([], ({ now }) =>
-    now.hasFault('cut'),
-  ),
   'It is in sync, but a preferred election has failed on a copy of this cluster.': judge([], async ({ now }) => {
     const election = '--election-type preferred --all-topic-partitions';
     // The tool may ask any broker.
@@ -163,23 +145,9 @@ export const partitionPageJudges: Judges = {
         return true;
     return now.hasFault('cut') ? undefined : false;
   }),
-  'A cancelled reassignment has removed the replica of {0}. While that broker runs, every election fails.': judge(
-    [nodes],
-    async (hearing, named) => {
-      const { name, replicas, isr } = partitionOf(hearing);
-      const isRemoved = named.ids.every((id) => isr.includes(id) && !replicas.includes(id));
-      return isRemoved && (await hearing.now.later(aWhileMs)).partition(name).listedLeader === null;
-    },
-  ),
   'The leader can still take writes in its old epoch. A follower in the new epoch does not copy them.': judge(
     [],
     (hearing) => leadsInOldEpoch(hearing.now, partitionOf(hearing), partitionOf(hearing).listedLeader),
-  ),
-  'Producers wait for a leader. They fail if none answers in time.': judge([], (hearing) =>
-    failsWrite(hearing.now, partitionOf(hearing), '1'),
-  ),
-  'They fail, and the deletion has not ended.': judge([], (hearing) =>
-    failsWrite(hearing.now, partitionOf(hearing), '1'),
   ),
   'Writes with acks=all wait. Still in the ISR, but not keeping up: {0}.': judge([nodes], (hearing, followers) =>
     waitsFor(hearing.now, partitionOf(hearing), followers),
@@ -235,7 +203,9 @@ export const partitionPageJudges: Judges = {
   ),
   // These say why a move waits.
   'broker {0} is still copying the missing {1} bytes, at {2} bytes/s': isBehind,
-  'the fault slow-follower keeps broker {0} from fetching': isBehind,
+  'the fault slow-follower keeps broker {0} from fetching': judge([number], ({ now }, id) =>
+    now.stored.faults.some(({ kind, target }) => kind === 'slow-follower' && target === String(id)),
+  ),
   'set for the topic': partOfValue,
   "the brokers' value": partOfValue,
   "the controller's value": partOfValue,

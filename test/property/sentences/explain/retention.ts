@@ -1,4 +1,5 @@
 import { type Hearing, type Judges, judge, judgedBy } from '../judge';
+import type { Moment } from '../moment';
 import { leaderLog } from '../trials';
 import { number, otherSentence, textLike, time, word } from '../values';
 import { partitionOf } from './symptoms';
@@ -20,6 +21,20 @@ const setting = textLike('[\\w.]+=-?\\w+');
 const settingHolds = judge([setting], hasSettings);
 
 export const retentionJudges: Judges = {
+  'Without its oldest segment the log would be below that limit, so the segment stays.': judge(
+    [],
+    async ({ now, subject }) => {
+      const startOf = (moment: Moment) => leaderLog(moment.partition(subject))?.startOffset;
+      return startOf(await now.later(10 * 60_000)) === startOf(now);
+    },
+  ),
+  'The cleaner stops at the last stable offset, {0}. Later records are not decided.': judge(
+    [number],
+    async ({ now, subject }, offset) => {
+      const { records } = await now.data(`ledger ${subject}`);
+      return records.find(({ fate }) => fate === 'waiting')?.offset === offset;
+    },
+  ),
   'The records before offset {0} were deleted, last at {1} ({2}).': judge(
     [number, time, textLike('.+')],
     async (hearing, offset, atMs) => {

@@ -1,8 +1,8 @@
-import { type Hearing, introduction, type Judges, judge, type Verdict } from '../judge';
+import { type Hearing, introduction, type Judges, judge, partOfValue, type Verdict } from '../judge';
 import { isInternal, type Moment, type Partition } from '../moment';
 import { isBlocked } from '../status/internalTopics';
-import { hasNoLeader, hasSession, holdsForAll, isFrozenWithoutController, lacksReplicas, runs } from '../trials';
-import { counted, type Nodes, nodes, number, otherSentence, partitionName, restOfLine, textLike } from '../values';
+import { hasSession, holdsForAll, isFrozenWithoutController, lacksReplicas, runs } from '../trials';
+import { counted, type Nodes, nodes, number, otherSentence, partitionName, textLike, word } from '../values';
 
 /** The partition that the page, or this part of it, is about. */
 export const partitionOf = ({ now, subject }: Hearing): Partition => now.partition(subject);
@@ -32,7 +32,7 @@ export const waitsFor = (now: Moment, partition: Partition, { ids }: Nodes) =>
   ids.every((id) => (now.hasFault('cut') ? partition.replicas : partition.isr).includes(id)) &&
   failsWrite(now, partition);
 
-const isOutOfSync = (hearing: Hearing, { ids }: Nodes) => {
+export const isOutOfSync = (hearing: Hearing, { ids }: Nodes) => {
   const { replicas, isr } = partitionOf(hearing);
   return ids.every((id) => runs(hearing.now.node(id)) && replicas.includes(id) && !isr.includes(id));
 };
@@ -40,69 +40,76 @@ const isOutOfSync = (hearing: Hearing, { ids }: Nodes) => {
 const withoutController = judge([], ({ now }) => isFrozenWithoutController(now));
 const withoutBrokers = judge([], ({ now }) => !now.brokers.some(hasSession));
 
-/** Such as "2 partitions without a leader (a-0, a-1)". The named ones must have the trouble. */
-const troubled = (has: (now: Moment, partition: Partition) => Verdict | Promise<Verdict>) =>
-  judge([counted('partition'), textLike('[^)]+')], ({ now }, count, names) => {
-    const named = names.match(/\w+-\d+/g)!.map((name) => now.partition(name));
-    return named.length <= count && holdsForAll(named.slice(0, 2), (each) => has(now, each));
-  });
+const hasNoAnswer = async (now: Moment, partition: Partition): Promise<Verdict> =>
+  partition.listedLeader !== null &&
+  (now.hasFault('cut') && !isInternal(partition) && (await now.takesWrite(partition.name, '1'))
+    ? undefined
+    : failsWrite(now, partition, '1'));
+
+const troubles: Record<string, (now: Moment, partition: Partition) => Verdict | Promise<Verdict>> = {
+  'no leader': (_, each) => each.listedLeader === null,
+  'leader does not answer': hasNoAnswer,
+  'acks=all fails or waits': failsWrite,
+  'unfinished reassignment': (_, each) => lacksReplicas(each),
+  'replica out of sync': (_, each) => lacksReplicas(each),
+};
 
 export const symptomJudges: Judges = {
-  '{0} has no leader.': judge([partitionName], ({ now }, name) => now.partition(name).listedLeader === null),
+  ...Object.fromEntries(Object.keys(troubles).map((label) => [label, partOfValue])),
+  '{0} in {1} ({2})': judge(
+    [textLike(Object.keys(troubles).join('|')), counted('partition'), textLike('[^)]+')],
+    ({ now }, label, count, names) => {
+      const named = names.match(/\w+-\d+/g)!.map((name) => now.partition(name));
+      return named.length <= count && holdsForAll(named.slice(0, 2), (each) => troubles[label]!(now, each));
+    },
+  ),
+  'In all, this affects: {0}.': introduction,
+  '{0} has no leader, so its producers and consumers wait.': judge(
+    [partitionName],
+    ({ now }, name) => now.partition(name).listedLeader === null,
+  ),
+  '{0} does not answer, so its producers and consumers wait.': judge(
+    [partitionName],
+    ({ now }, name) => now.partition(name).listedLeader !== null && failsWrite(now, now.partition(name), '1'),
+  ),
+  '{0} refuses writes with acks=all.': judge([partitionName], ({ now }, name) => {
+    const partition = now.partition(name);
+    return partition.isr.length < partition.minIsr && failsWrite(now, partition);
+  }),
+  'Writes to {0} with acks=all wait.': judge([partitionName], ({ now }, name) => failsWrite(now, now.partition(name))),
+  '{0} has only {1} of {2} replicas in sync.': judge([partitionName, number, number], ({ now }, name, count, total) => {
+    const { isr, replicas } = now.partition(name);
+    return count < total && ('reassignments' in now.stored || (isr.length === count && replicas.length === total));
+  }),
+  '{0} has a leader and a full ISR.': judge([partitionName], ({ now }, name) => !lacksReplicas(now.partition(name))),
+  'Every partition of {0} has a leader and a full ISR.': judge([word], ({ now }, name) =>
+    now.partitions.filter(({ topic }) => topic === name).every((each) => !lacksReplicas(each)),
+  ),
+  '{0} replicas need as many brokers, but the cluster has {1}.': judge(
+    [number, counted('broker')],
+    async ({ now }, replicas, count) => {
+      const created = await now.ask(`kafka-topics ${now.server} --create --topic new --replication-factor ${replicas}`);
+      return count === now.brokers.length && created.exitCode !== 0;
+    },
+  ),
   'Broker {0} leads {1}, but has missed its new leader epoch.': judge([number, partitionName], ({ now }, id, name) =>
     leadsInOldEpoch(now, now.partition(name), id),
-  ),
-  'Broker {0} leads {1}, but does not answer.': judge(
-    [number, partitionName],
-    ({ now }, id, name) => now.partition(name).listedLeader === id && failsWrite(now, now.partition(name), '1'),
   ),
   'The leader of {0} refuses every record as too large.': judge(
     [partitionName],
     async ({ now }, name) => (await now.write(name, '1')) === 'refused',
   ),
-  'Writes to {0} with acks=all wait. Still in the ISR, but not keeping up: {1}.': judge(
-    [partitionName, nodes],
-    ({ now }, name, followers) => waitsFor(now, now.partition(name), followers),
-  ),
-  'The leader refuses acks=all: the ISR of {0} has {1}, but min.insync.replicas requires {2}.': judge(
-    [partitionName, counted('broker'), number],
-    ({ now }, name, count, needed) => {
-      const partition = now.partition(name);
-      return partition.isr.length === count && partition.minIsr === needed && failsWrite(now, partition);
-    },
-  ),
-  'The ISR of {0} lacks replica {1}: {2}.': judge([partitionName, number, restOfLine], ({ now }, name, id, reason) => {
-    const { replicas, isr } = now.partition(name);
-    const fitsProcess = /stopped|killed|frozen|not running|power/.test(reason) ? !runs(now.node(id)) : true;
-    return replicas.includes(id) && !isr.includes(id) && fitsProcess;
-  }),
-  'Started, but still catching up: {0}.': judge([nodes], isOutOfSync),
-  'Alive, but not in sync: {0}.': judge([nodes], isOutOfSync),
   'Alive, but not in sync: {0}. {1}': judge([nodes, otherSentence], isOutOfSync),
-  'It has only one replica, so no other broker can take over.': judge(
-    [],
-    (hearing) => partitionOf(hearing).replicas.length === 1,
-  ),
   'No controller is active, and only a controller can elect leaders.': withoutController,
-  'No controller can elect leaders without ZooKeeper.': withoutController,
   'No broker has started yet. Start one with: kafka-server-start FILE': withoutBrokers,
   'No broker has started yet. Start ZooKeeper with zookeeper-server-start, then run kafka-server-start.':
     withoutBrokers,
-  '{0} without a leader ({1})': troubled((now, each) => hasNoLeader(each) || failsWrite(now, each, '1')),
-  '{0} where acks=all fails or waits ({1})': troubled(failsWrite),
-  '{0} with a replica out of sync ({1})': troubled((_, each) => lacksReplicas(each)),
-  '{0} with an unfinished move ({1})': troubled((_, each) => lacksReplicas(each)),
   'kafka-lab finds nothing that fails now.': judge([], ({ now }) => {
     const samples = new Map(now.partitions.map((each) => [`${each.topic} ${each.leader}`, each]));
     if (now.partitions.some(lacksReplicas)) return false;
     return holdsForAll([...samples.values()], ({ name }) => takesWrite(now, name));
   }),
-  'Every partition has a leader and a full ISR.': judge([], ({ now, subject }) =>
-    now.partitions.filter(({ topic }) => topic === subject).every((each) => !lacksReplicas(each)),
-  ),
-  'kafka-lab has found no cause.': judge([], ({ lines }) => !lines.some((line) => line.startsWith('A cancelled'))),
-  'In all, this affects {0}.': introduction,
-  'Also affected: {0}.': introduction,
+  'Every partition has a leader and a full ISR.': judge([], ({ now }) => !now.partitions.some(lacksReplicas)),
   'The groups in {0} cannot join or commit.': judge([partitionName], ({ now }, name) =>
     failsWrite(now, now.partition(name)),
   ),

@@ -26,6 +26,11 @@ export const report: Output = {
   judges: {
     ...{ ...nodeJudges, ...partitionJudges, ...meanwhileJudges, ...waitJudges },
     ...{ ...lossJudges, ...clockJudges, ...zooKeeperJudges },
+    'ZooKeeper has stopped.': judge([], async ({ now }) => (await now.ask('kafka-lab zookeeper start')).exitCode === 0),
+    'ZooKeeper is running again.': judge(
+      [],
+      async ({ now }) => (await now.ask('kafka-lab zookeeper stop')).exitCode === 0,
+    ),
     'Faults that remain: {0}.': judge([listOf('[a-z][\\w /-]*\\w', '; ')], ({ now }, named) =>
       named.is(
         now.stored.faults

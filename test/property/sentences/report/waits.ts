@@ -1,5 +1,5 @@
 import { type Hearing, type Judges, judge, type Verdict } from '../judge';
-import type { Moment } from '../moment';
+import type { Moment, Partition } from '../moment';
 import {
   aWhileMs,
   eventsWithoutController,
@@ -10,7 +10,7 @@ import {
   isFrozenWithoutController,
   runs,
 } from '../trials';
-import { command, duration, nodes } from '../values';
+import { command, duration, nodes, partitions } from '../values';
 import { nodesThat } from './nodes';
 
 /** The command with which the report offers to let time pass. */
@@ -62,9 +62,10 @@ export const waitJudges: Judges = {
       (await isFrozenWithoutController(hearing.now)) &&
       comesWithWait(hearing, ({ stored }) => stored.controller.available),
   ),
-  'The ISR still includes {0}, so writes with acks=all wait.': nodesThat(({ id }, _, { now }) =>
-    holdsUpWrites(now, id),
-  ),
+  'Writes with acks=all wait for {0} in {1}.': judge([nodes, partitions], ({ now }, { ids }, { names }) => {
+    const follows = ({ leader, isr }: Partition) => ids.some((id) => id !== leader && isr.includes(id));
+    return names.every((name) => follows(now.partition(name))) && holdsForAll(ids, (id) => holdsUpWrites(now, id));
+  }),
   'Not in the cluster yet: {0}.': nodesThat((node, _, hearing) => {
     const hasJoined = async (then: Moment) =>
       (await then.eventsSince(hearing.now)).some(({ kind, node: id }) => kind === 'session' && id === node.id);

@@ -116,7 +116,9 @@ export const internalTopicJudges: Judges = {
       const sharesRack = ({ replicas }: Partition) =>
         new Set(replicas.map((id) => now.node(id).rack)).size < Math.min(replicas.length, rackCount);
       const first = now.partition(named.names[0]!);
-      const isPageOfPartition = lines[0]!.startsWith(`${first.name}: leader`);
+      const isPageOfPartition =
+        lines.some((line) => line.startsWith(`${first.name}: leader`)) ||
+        lines[0]!.startsWith(`${first.name} has a leader`);
       return named.is((isPageOfPartition ? [first] : partitionsOf(now, first.topic)).filter(sharesRack));
     },
   ),

@@ -19,6 +19,7 @@ import {
 import { zooKeeperJudges } from '../zooKeeper';
 import { groupJudges } from './groups';
 import { internalTopicJudges } from './internalTopics';
+import { headlineIn, largeClusterJudges, largeScreenOf, wrongRowsIn } from './largeCluster';
 import { nodeJudges } from './nodes';
 import { partitionJudges } from './partitions';
 
@@ -38,18 +39,27 @@ export const status: Output = {
   faultsOf,
   exempt: {
     'it is a title, a label or a pointer': [
-      ...['The cluster sees it', 'Log end', 'High watermark', 'Under min ISR', 'Lost records'],
-      ...['Not led by the preferred leader', 'What happened last', '(more: kafka-lab events)', '(more: --all)'],
+      ...['The cluster sees it', 'Log end', 'High watermark', 'In sync', "(+N) counts Kafka's own topics"],
+      ...[
+        'Why: kafka-lab explain    One topic: {0}',
+        'controller {0}',
+        'What happened last',
+        '(more: kafka-lab events)',
+        '(more: --all)',
+      ],
       ...['Brokers: {0}', 'Other brokers: {0}', 'no coordinator', '{0} listener', 'SCRAM users'],
     ],
     'it is about the screen or about kafka-lab': [
       'Not listed: {0} (use --all)',
-      'Not listed: {0} (use --all, or name a topic: kafka-lab status {1})',
+      '... {0} more',
       'Not listed: {0} (use --all without --problems)',
       'This is {0}.',
       'Back to your own cluster: kafka-lab lab quit',
       'Back to your own cluster: kafka-lab drill quit',
       'Stored, but not enforced here: {0}',
+    ],
+    'it is a cell of a table, whose rows `wrongRowsIn` counts': [
+      ...['under min ISR', 'lost records', 'broker {0} is out of sync', 'all {0}', '{1} of {0}'],
     ],
     'it quotes an event': ['{0} similar events, such as {1}', 'in {0}, it will run {1}'],
     'it is the short form of a judged sentence': ['alive, {0} left'],
@@ -80,7 +90,7 @@ export const status: Output = {
   },
   judges: {
     ...{ ...partitionJudges, ...nodeJudges, ...groupJudges, ...internalTopicJudges },
-    ...{ ...zooKeeperJudges, ...staleLeaderJudges, ...sizeLimitJudges },
+    ...{ ...zooKeeperJudges, ...staleLeaderJudges, ...sizeLimitJudges, ...largeClusterJudges },
     '{0}, and {1} more': partOfValue,
     '{0} and {1} more': partOfValue,
     '{0} ({1}), cluster {2}': judge(
@@ -156,11 +166,18 @@ function statementsIn(text: string): readonly Statement[] {
         rows.map((row) => ({ subject: row.split(' ')[0], text: row.slice(first.indexOf(title)).split('  ')[0]! }));
       if (/^Broker {2}/.test(first)) return cellsBelow('The cluster sees it').filter((each) => each.text.includes(' '));
       if (/^Partition {2}/.test(first)) return cellsBelow('Problem').filter((each) => each.text !== '-');
-      if (/^(?:Topic {2}|Group {2}|What happened last)/.test(first)) return [];
+      if (/^(?:Problem {2}|Group {2}|What happened last)/.test(first)) return [];
       return [first, ...rows].filter((row) => !row.startsWith(' ')).map((row) => ({ text: row }));
     });
 }
 
+const minLargePartitions = 7;
+
 async function faultsOf(court: Court, scene: Scene): Promise<string[]> {
-  return court.faultsOf(statementsIn(await scene.now.shown('kafka-lab status')), scene);
+  const { now } = scene;
+  const faults = await court.faultsOf(statementsIn(await now.shown('kafka-lab status')), scene);
+  if (now.partitions.length < minLargePartitions) return faults;
+  const screen = await largeScreenOf(now);
+  const wrongRows = wrongRowsIn(screen, now).map((row) => `false: ${row}`);
+  return [...faults, ...wrongRows, ...(await court.faultsOf([headlineIn(screen)], scene))];
 }

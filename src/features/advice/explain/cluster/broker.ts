@@ -5,6 +5,7 @@ import { isBroker } from '../../../../sim/model/liveness';
 import type { ClusterView } from '../../../../sim/model/turn';
 import { clientPhrases, Reachability } from '../../../../sim/story/reachability';
 import { clientPlace } from '../../../../storage/sessions/clientPlace';
+import { requestTimeoutMs } from '../../../views/status/brokers';
 import { adviceForMistakes } from '../repairs/composeFile';
 
 /** Warnings about slow links to a partition's leader, and about replicas that get no metadata from the controller. */
@@ -33,9 +34,6 @@ export function unreachableLeader(view: ClusterView, leaderId: number, replicas:
     return reason ? [['{0} cannot reach the leader: {2} (kafka-lab explain broker {1})', who, leaderId, reason]] : [];
   });
 }
-
-/** The default of the clients' request.timeout.ms. */
-const requestTimeoutMs = 30_000;
 
 function whyRequestsTimeOut(view: ClusterView, id: number): Phrase | undefined {
   const isTooSlow = roundTripMs(view, 'clients', id) > requestTimeoutMs;
@@ -70,3 +68,8 @@ export function unreachableBroker(view: ClusterView, id: number, fromId?: number
 
 const hasAddressMistake = (view: ClusterView) =>
   adviceForMistakes(view)?.mistakes.some(({ kind }) => kind === 'address');
+
+/** Whether the user's clients reach this broker, and get its answers in time. */
+export function answersClients(view: ClusterView, id: number): boolean {
+  return unreachableBroker(view, id).length === 0 && whyRequestsTimeOut(view, id) === undefined;
+}

@@ -23,7 +23,7 @@ import { catchingUpNotes } from '../../../views/status/catchingUp';
 import { translatedAdvice } from '../../../views/status/compose/adviceText';
 import { replacedBrokers } from '../../../views/status/replacedBrokers';
 import { diagnose } from '../diagnosis/diagnosis';
-import { printDiagnosis } from '../diagnosis/diagnosisPage';
+import { printDiagnosis, printHeadline } from '../diagnosis/diagnosisPage';
 import { absenceSymptom, brokerSymptom, type Symptom } from '../diagnosis/symptoms';
 import type { ExplainOptions } from '../options';
 import { ExplainPrinter } from '../printer';
@@ -37,9 +37,13 @@ const indent = 2;
  * Explains which clients and brokers can reach a broker, and why the others cannot.
  * @throws CliRefusal if the broker does not exist
  */
-export async function explainBroker(context: CliContext, id: number, { format, lang }: ExplainOptions): Promise<void> {
+export async function explainBroker(
+  context: CliContext,
+  id: number,
+  { format, lang, all }: ExplainOptions,
+): Promise<void> {
   const printer = await ExplainPrinter.open(context, lang);
-  const [diagnosis] = format === 'json' ? [] : await diagnose(context, (view) => symptomsOf(view, id));
+  const [diagnosis] = format === 'json' ? [] : await diagnose(context, (view) => symptomsOf(view, id), { format });
   const advice = context.open().read(adviceForAllClients);
   const price = await priceOfEdits(context, advice);
   context.open().read((view) => {
@@ -109,8 +113,10 @@ export async function explainBroker(context: CliContext, id: number, { format, l
     const hasAddressAdvice = advice?.mistakes.some(({ kind }) => kind !== 'replication');
     if (!diagnosis || hasAddressAdvice) return undefined;
     if (!hasRepair && !isAbsent) return printHowToChangeAddress(printer, view, id);
-    printer.printHeading(['What fails now:']);
-    printDiagnosis(printer, diagnosis);
+    // The routes above say who cannot reach it.
+    if (isAbsent) printHeadline(printer, diagnosis);
+    printDiagnosis(printer, diagnosis, { isWhole: all === true });
+    printer.beginBlock();
     if (atRisk && diagnosis.repairs[0]?.price?.lostRecords)
       printer.printText(['Another fix may keep the records: {0}', explainCommand(partitionText(atRisk))]);
     else if (!hasRepair && !diagnosis.endsAtMs)

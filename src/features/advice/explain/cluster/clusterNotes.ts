@@ -1,4 +1,6 @@
+import { parsePartitionName } from '../../../../base/protocol/topicPartition';
 import type { Phrase } from '../../../../base/text/phrase';
+import { findPartition } from '../../../../sim/model/findPartition';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../sim/model/topicNames';
 import { explainCommand } from '../../../common/command/hints/suggestedCommand';
@@ -19,21 +21,24 @@ const maxOfOneKind = 3;
 export function clusterNotes(view: StoredCluster, diagnoses: readonly Diagnosis[]): readonly Phrase[] {
   const failedStart = lastStartIfFailed(view);
   const partitions = usablePartitions(view);
-  const usersTopics = view.topics().filter(({ name }) => !isInternalTopic(name));
-  const hasLosses = view.ledger.lostCounts().size > 0;
   const kinds: readonly (readonly Phrase[])[] = [
     pendingNotes(view, diagnoses),
     failedStart ? [failedStartText(view, failedStart)] : [],
     otherNodes(view, diagnoses),
     slowBrokerNotes(view),
     staleLeaderTexts(staleLeaders(view, partitions)).map((text) => ['{0}.', text]),
-    hasLosses ? usersTopics.flatMap((topic) => lossNotes(view, view.partitions(topic))) : [],
+    clusterLosses(view),
     view.hasNoLogs() ? [] : partitions.flatMap((each) => idleWatermarkNotes(view, each)),
     otherGroups(view, diagnoses),
     grownTopics(view),
     view.transactions().length > 0 ? partitions.flatMap((each) => openTransactionNotes(view, each)) : [],
   ];
   return kinds.flatMap(firstFew);
+}
+
+export function clusterLosses(view: StoredCluster): readonly Phrase[] {
+  const topics = view.ledger.lostCounts().size > 0 ? view.topics().filter(({ name }) => !isInternalTopic(name)) : [];
+  return topics.flatMap((topic) => lossNotes(view, view.partitions(topic)));
 }
 
 function firstFew(notes: readonly Phrase[]): readonly Phrase[] {
@@ -43,8 +48,14 @@ function firstFew(notes: readonly Phrase[]): readonly Phrase[] {
 
 function otherNodes(view: StoredCluster, diagnoses: readonly Diagnosis[]): readonly Phrase[] {
   // Without a controller, running brokers are absent too.
-  const lacksController = diagnoses.some(({ kind }) => kind === 'no-controller');
-  const namedIds = diagnoses.flatMap(({ causes }) => causes).flatMap(({ nodes }) => nodes);
+  const lacksController = !view.controller.isAvailable(view);
+  // The drawing of the first partition shows the state of its brokers.
+  const drawn = parsePartitionName(diagnoses[0]?.subject ?? '');
+  const drawnIds = (drawn && findPartition(view, drawn)?.replicas) ?? [];
+  const namedIds = [
+    ...drawnIds.filter((id) => view.node(id)?.process !== 'running'),
+    ...diagnoses.flatMap(({ causes }) => causes).flatMap(({ nodes }) => nodes),
+  ];
   return nodeSymptoms(view)
     .filter(({ kind, subject }) => !diagnoses.some((each) => each.kind === kind && each.subject === subject))
     .filter(

@@ -1,43 +1,41 @@
 import { printEnvelope } from '../../../../base/text/envelope';
-import { english, verbatim } from '../../../../base/text/phrase';
+import { english, type Phrase, verbatim } from '../../../../base/text/phrase';
 import { shellText } from '../../../../base/text/shell';
 import type { LastCommand } from '../../../../sim/model/history';
 import { isPartOfCopying } from '../../../../sim/model/knowledge';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { explainCommand } from '../../../common/command/hints/suggestedCommand';
 import { inEnglish } from '../../../common/command/printing/claimData';
+import { type Answer, printAnswer } from '../answerPage';
 import { diagnose } from '../diagnosis/diagnosis';
-import { printSummary } from '../diagnosis/diagnosisPage';
+import { namesController } from '../diagnosis/requestPath';
+import { usablePartitions } from '../diagnosis/symptoms';
 import type { ExplainOptions } from '../options';
 import { ExplainPrinter } from '../printer';
 import { adviceForMistakes, printAdvice } from '../repairs/composeFile';
 import { priceOfEdits } from '../repairs/editPrice';
-import { clusterNotes } from './clusterNotes';
-import { clusterSymptoms, worstFirst } from './clusterSymptoms';
-import { displacedLeaders, printDisplacedLeaders } from './displacedLeaders';
-import { allDetails, type Detail, detailCuts, omissionText, printProblems } from './problemList';
+import { clusterLosses, clusterNotes } from './clusterNotes';
+import { clusterSymptoms, worstAmong, worstFirst } from './clusterSymptoms';
+import { displacedLeaders } from './displacedLeaders';
 
 const indent = 2;
-/** The groups of partitions that get a diagnosis, without and with `--all`. */
+/** The groups of partitions that get a diagnosis in JSON, without and with `--all`. */
 const [maxGroups, maxGroupsOfAll] = [3, 20];
 const maxEvents = 20;
-/** More events would push the answer off the screen. */
-const maxEventsAfterProblems = 5;
-const maxSuggestedPartitions = 3;
-/** The rows for one more event with its cause, and for the lines that end the page. */
-const rowsForLastEvent = 7;
 
 /**
- * Explains what fails now, and then the effects of the last command that changed something.
+ * Explains what fails now. With `--all`, it adds the effects of the last command that changed something.
  * @throws CliRefusal if there is neither
  */
 export async function explainCluster(context: CliContext, { format, lang, all }: ExplainOptions): Promise<void> {
   const printer = await ExplainPrinter.open(context, lang);
+  const isShort = format !== 'json' && !all;
   const { symptoms, otherCauses } = context
     .open()
-    .read((view) => clusterSymptoms(view, all ? maxGroupsOfAll : maxGroups));
-  const diagnoses = (await diagnose(context, () => symptoms)).toSorted(worstFirst);
-  const displaced = await displacedLeaders(context);
+    .read((view) => clusterSymptoms(view, format === 'json' && !all ? maxGroups : maxGroupsOfAll));
+  const worstOf = isShort ? worstAmong(() => true) : undefined;
+  const diagnoses = (await diagnose(context, () => symptoms, { format, worstOf })).toSorted(worstFirst);
+  const displaced = await displacedLeaders(context, () => true, !isShort || diagnoses.length === 0);
   const advice = context.open().read(adviceForMistakes);
   const price = format === 'json' ? undefined : await priceOfEdits(context, advice);
   context.open().read((view) => {
@@ -59,23 +57,38 @@ export async function explainCluster(context: CliContext, { format, lang, all }:
       });
       return;
     }
-    const printPage = (page: ExplainPrinter, detail: Detail): void => {
-      page.printHeading([hasProblems ? 'What fails now:' : 'kafka-lab finds nothing that fails now.']);
-      const hiddenFixes = printProblems(page, diagnoses, otherCauses, detail);
-      if (advice) printAdvice(page, advice, price);
-      const shownNotes = notes.slice(0, detail.noteCount);
-      if ((advice || diagnoses.length > 0) && shownNotes.length > 0) page.printHeading(['Other problems:']);
-      for (const note of shownNotes) page.printText(note, indent);
-      if (displaced && detail.showsPreferredLeaders) printDisplacedLeaders(page, displaced);
-      if (last && detail.showsHistory) printHistory(page, last, hasProblems ? maxEventsAfterProblems : maxEvents);
-      // The last command may have nothing to do with a problem.
-      if (last?.canBeUndone && !hasProblems) page.printText(['Take it back: kafka-lab undo']);
-      const hiddenProblems = notes.length - shownNotes.length + (displaced && !detail.showsPreferredLeaders ? 1 : 0);
-      const omission = omissionText(hiddenFixes, hiddenProblems, last !== undefined && !detail.showsHistory);
-      if (omission) page.printText(omission);
+    // A partition's symptom has a row among the troubles.
+    const undiagnosed = symptoms
+      .filter(
+        ({ kind, subject, troubles }) =>
+          !troubles && !diagnoses.some((each) => each.kind === kind && each.subject === subject),
+      )
+      .filter(({ kind }) => kind !== 'no-controller' || !diagnoses.some(({ because }) => namesController(because)))
+      .map(({ factsIn, subject }): Phrase => {
+        const fact = factsIn(view)[0]!;
+        return subject ? ['{0} See: {1}', fact, explainCommand(subject)] : fact;
+      });
+    const answer: Answer = {
+      diagnoses,
+      calm: [
+        notes.length > 0 ? 'Every partition has a leader and a full ISR.' : 'kafka-lab finds nothing that fails now.',
+      ],
+      troubles: [...symptoms, ...otherCauses].flatMap(({ troubles = [] }) => troubles),
+      notes: [...undiagnosed, ...notes],
+      partitions: usablePartitions(view),
+      losses: clusterLosses(view),
+      displaced,
+      printAdvice: advice && ((page) => printAdvice(page, advice, price)),
+      more: [
+        diagnoses.length > 0 ? 'History and other fixes: {0}' : 'The last command and its effects: {0}',
+        'kafka-lab explain --all',
+      ],
     };
-    printPage(printer, all || !hasProblems ? allDetails : printer.fitting(allDetails, detailCuts, printPage));
-    printSummary(printer, diagnoses);
+    printAnswer(printer, view, answer, !isShort);
+    if (!last || isShort) return;
+    printHistory(printer, last);
+    // The last command may have nothing to do with a problem.
+    if (last.canBeUndone && !hasProblems) printer.printText(['Take it back: kafka-lab undo']);
   });
 }
 
@@ -83,7 +96,7 @@ function eventsAfter({ events }: LastCommand): LastCommand['events'] {
   return events.filter(({ first }) => !isPartOfCopying(first.cause));
 }
 
-function printHistory(printer: ExplainPrinter, last: LastCommand, maxShownEvents: number): void {
+function printHistory(printer: ExplainPrinter, last: LastCommand): void {
   const { words } = last;
   const [command, events] = [shellText(words), eventsAfter(last)];
   printer.printHeading(['The last command that changed something:']);
@@ -96,10 +109,7 @@ function printHistory(printer: ExplainPrinter, last: LastCommand, maxShownEvents
   printer.printHeading(
     events.length > 0 ? ['What happened after it:'] : ['It changed no broker, leader or configuration.'],
   );
-  let shownCount = 0;
-  for (const { first, count } of events.slice(0, maxShownEvents)) {
-    if (shownCount > 0 && printer.rowsLeft < rowsForLastEvent) break;
-    shownCount++;
+  for (const { first, count } of events.slice(0, maxEvents)) {
     printer.printEvent(
       count === 1
         ? first
@@ -107,13 +117,6 @@ function printHistory(printer: ExplainPrinter, last: LastCommand, maxShownEvents
       command,
     );
   }
-  if (events.length > shownCount)
-    printer.printText(['... and {0} more: kafka-lab events', events.length - shownCount], indent);
-  // For these kinds of events, the `subject` is the name of a partition.
-  const partitions = events
-    .filter(({ first }) => ['election', 'unclean-election', 'offline', 'isr', 'reassignment'].includes(first.kind))
-    .map(({ first }) => first.subject);
-  const suggestions = [...new Set(partitions)].slice(0, maxSuggestedPartitions);
-  if (suggestions.length > 0)
-    printer.printText(['Explain the present state: {0}', suggestions.map((name) => explainCommand(name)).join(', ')]);
+  if (events.length > maxEvents)
+    printer.printText(['... and {0} more: kafka-lab events', events.length - maxEvents], indent);
 }

@@ -1,10 +1,12 @@
 import { byRules } from '../../../../base/orderedRules';
-import { partitionText } from '../../../../base/protocol/topicPartition';
+import { parsePartitionName, partitionText } from '../../../../base/protocol/topicPartition';
+import type { Partition } from '../../../../sim/model/cluster';
+import { findPartition } from '../../../../sim/model/findPartition';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { offsetsTopic, transactionsTopic } from '../../../../sim/model/topicNames';
 import { offsetProblems } from '../../../views/status/offsetProblems';
 import { causeGroups } from '../diagnosis/causeGroups';
-import type { Diagnosis } from '../diagnosis/diagnosis';
+import type { Diagnosis, WorstOf } from '../diagnosis/diagnosis';
 import {
   controllerSymptom,
   coordinatorSymptom,
@@ -13,9 +15,10 @@ import {
   offsetSymptom,
   partitionSymptom,
   type Symptom,
+  usablePartitions,
 } from '../diagnosis/symptoms';
 import type { Trouble } from '../diagnosis/troubles';
-import { acknowledgedLosses } from '../partition/newLeader';
+import { startRisks } from '../partition/startRisks';
 
 /** A group of partitions that has no diagnosis. `--format json` prints these fields. */
 export interface OtherCause {
@@ -64,18 +67,42 @@ export function clusterSymptoms(view: StoredCluster, maxGroups: number): Cluster
 const isHarmlessSoFar = ({ kind }: Pick<Symptom, 'kind'>): boolean => kind === 'waiting-move' || kind === 'small-isr';
 
 /** Whether the next election loses acknowledged records of the symptom's partition. */
-const awaitsLoss = ({ next }: Diagnosis): boolean => Boolean(next) && acknowledgedLosses(next!) > 0;
+const awaitsLoss = ({ next }: Diagnosis): boolean => Boolean(next) && next!.acknowledgedCount > 0;
 
 /**
  * A coming loss is first, because it cannot wait. An outage comes before a risk, and one that lasts before one that
- * ends by itself. No fix brings an offset back.
+ * ends by itself. A missing controller is among the obstacles of an outage. No fix brings an offset back.
  */
 export const worstFirst = byRules<Diagnosis>(
   (diagnosis) => !awaitsLoss(diagnosis),
   ({ kind }) => kind === 'group-offset',
   isHarmlessSoFar,
-  ({ kind, endsAtMs }) => kind !== 'no-controller' && Boolean(endsAtMs),
+  ({ kind }) => kind === 'no-controller',
+  ({ endsAtMs }) => Boolean(endsAtMs),
 );
+
+/** The symptom that `worstFirst` would put first. @param isInScope selects the partitions whose loss counts */
+export function worstAmong(isInScope: (partition: Partition) => boolean): WorstOf {
+  return (view, symptoms, waiting) => {
+    const losing = (waiting?.lostByWaiting?.partitions ?? []).map(
+      (name) => findPartition(view, parsePartitionName(name)!)!,
+    );
+    // Next is a partition whose records the obvious fix would lose.
+    const atRisk = startRisks(view, usablePartitions(view).filter(isInScope)).map(({ partition }) => partition);
+    const [loss] = partitionSymptom(view, [...losing.filter(isInScope), ...atRisk], ['no-leader']);
+    if (loss) return symptoms.find(({ subject, kind }) => subject === loss.subject && kind === loss.kind) ?? loss;
+    const lasts = ({ subject, kind }: Symptom): boolean =>
+      waiting?.remaining.some((each) => each.partition === subject && each.kind === kind) ?? true;
+    return symptoms.toSorted(
+      byRules<Symptom>(
+        ({ kind }) => kind === 'group-offset',
+        isHarmlessSoFar,
+        ({ kind }) => kind === 'no-controller',
+        (symptom) => !lasts(symptom) && symptom.troubles !== undefined,
+      ),
+    )[0]!;
+  };
+}
 
 /** A client that could not create its coordinator's topic has left only its command. */
 const wordsOfClients = {

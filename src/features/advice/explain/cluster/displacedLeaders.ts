@@ -1,6 +1,6 @@
 import { partitionText } from '../../../../base/protocol/topicPartition';
-import { countPhrase, type Phrase } from '../../../../base/text/phrase';
-import { timeText } from '../../../../base/text/timeText';
+import { durationPhrase } from '../../../../base/text/durations';
+import { countPhrase, type Phrase, somePartitions } from '../../../../base/text/phrase';
 import { hasActiveLeader } from '../../../../sim/log/replication';
 import type { Partition } from '../../../../sim/model/cluster';
 import { findPartition } from '../../../../sim/model/findPartition';
@@ -12,16 +12,16 @@ import { allowsTrials } from '../../../common/command/cluster/trialLimit';
 import { waitOnCopy } from '../../../common/command/cluster/waitOnCopy';
 import type { CliContext } from '../../../common/command/context';
 import { nameList } from '../../../views/status/effects';
-import { commandLines } from '../diagnosis/diagnosisPage';
+import { commandLines } from '../diagnosis/fixBlocks';
 import { type Horizon, horizonOf, horizonText } from '../diagnosis/horizon';
 import { withTrials } from '../diagnosis/trials';
 import { addressForElection, electionCommand, rebalanceRule } from '../partition/nextLeader';
 import type { ExplainPrinter } from '../printer';
+import { blockIndent } from '../printer';
 import { planFile } from '../repairs/reassignmentPlans';
 import type { Repair } from '../repairs/repair';
 import { stepsWithPlan } from '../repairs/repairs';
 
-const indent = 2;
 /** A longer plan would fill the screen. */
 const maxInPlan = 12;
 
@@ -45,10 +45,16 @@ type Election = Pick<Repair, 'commands' | 'plan'> & { readonly partitionCount: n
 const isDisplaced = ({ leader, replicas }: Partition): boolean => leader !== replicas[0];
 const isInSync = ({ isr, replicas }: Partition): boolean => isr.includes(replicas[0]!);
 
-/** It closes the sessions of this process. @param topic the default is all topics */
-export async function displacedLeaders(context: CliContext, topic?: string): Promise<DisplacedLeaders | undefined> {
-  const found = context.open().read((view) => inspect(view, topic));
-  if (!found?.canTry) return found?.facts;
+type Scope = (partition: Partition) => boolean;
+
+/** It closes the sessions of this process. @param needsTrials false if the page only names the partitions */
+export async function displacedLeaders(
+  context: CliContext,
+  isInScope: Scope,
+  needsTrials: boolean,
+): Promise<DisplacedLeaders | undefined> {
+  const found = context.open().read((view) => inspect(view, isInScope));
+  if (!found?.canTry || !needsTrials) return found?.facts;
   const { facts, partitions, electable, election } = found;
   return withTrials(context, async (runTrial) => {
     const forecast = await runTrial([], (copy) => waitForReturn(copy, partitions));
@@ -67,12 +73,12 @@ interface Inspection {
   readonly canTry: boolean;
 }
 
-function inspect(view: StoredCluster, topic: string | undefined): Inspection | undefined {
+function inspect(view: StoredCluster, isInScope: Scope): Inspection | undefined {
   if (!view.hasPartitionWithoutPreferredLeader()) return undefined;
   const all = view.topics().flatMap((each) => (each.deleting ? [] : view.partitions(each).filter(isDisplaced)));
   // An outage, a broker that is down, and a replica that a move adds have their own diagnoses.
   const partitions = all
-    .filter((each) => (topic ?? each.topic) === each.topic && hasActiveLeader(view, each))
+    .filter((each) => isInScope(each) && hasActiveLeader(view, each))
     .filter(
       ({ replicas: [id], addingReplicas }) => view.node(id!)?.process === 'running' && !addingReplicas.includes(id!),
     )
@@ -122,27 +128,32 @@ function waitForReturn(
   };
 }
 
+export function displacedText({ partitions }: DisplacedLeaders): Phrase {
+  return ['The preferred leader runs, but does not lead {0}.', somePartitions(partitions.length, partitions[0]!)];
+}
+
+/** The reason, the forecast and the fix, below `displacedText`. */
 export function printDisplacedLeaders(
   printer: ExplainPrinter,
   { partitions, notInSync, text: rule, endsAtMs, lasting = [], lookedUntilMs, election }: DisplacedLeaders,
+  nowMs: number,
 ): void {
-  const print = (text: Phrase): void => printer.printText(text, indent);
-  printer.printHeading([
-    'The preferred leader runs, but does not lead in {0}:',
-    countPhrase(partitions.length, 'partition'),
-  ]);
-  print(nameList(partitions));
-  if (notInSync.length > 0) print(['It must first return to the ISR of {0}.', nameList(notInSync)]);
-  print(rule);
-  if (endsAtMs) print(['Without a command, it leads from {0} on.', timeText(endsAtMs)]);
-  else if (lasting.length > 0) print(['On a copy, waiting has not made it the leader of {0}.', nameList(lasting)]);
-  if (lookedUntilMs) print(horizonText(lookedUntilMs));
+  printer.beginBlock(['Why']);
+  if (notInSync.length > 0)
+    printer.printText(['It must first return to the ISR of {0}.', nameList(notInSync)], blockIndent);
+  printer.printText(rule, blockIndent);
+  printer.beginBlock();
+  if (endsAtMs) printer.beginBlock(['Without a fix: it leads again in {0}', durationPhrase(endsAtMs - nowMs)]);
+  else if (lasting.length > 0)
+    printer.printText(['On a copy, waiting has not made it the leader of {0}.', nameList(lasting)]);
+  if (lookedUntilMs) printer.printText(horizonText(lookedUntilMs));
+  printer.beginBlock();
   if (election) {
-    print([
-      'An election makes it the leader of {0} now, tested on a copy:',
-      countPhrase(election.partitionCount, 'partition'),
-    ]);
-    printer.printCommands(commandLines(election), 2 * indent);
+    printer.printPainted(
+      ['Fix: an election makes it the leader of {0}', countPhrase(election.partitionCount, 'partition')],
+      'good',
+    );
+    printer.printCommands(commandLines(election), blockIndent);
   } else if (endsAtMs !== undefined && notInSync.length < partitions.length)
-    print(['It is in sync, but a preferred election has failed on a copy of this cluster.']);
+    printer.printText(['It is in sync, but a preferred election has failed on a copy of this cluster.']);
 }

@@ -54,16 +54,20 @@ export async function explainGroup(
   // Explain the group's partition of __consumer_offsets too if the group has no coordinator.
   const partitionExplanation =
     group?.coordinator === null
-      ? await explainPartition(context, parsePartitionName(group.place)!, isJson ? english : printer.translate)
+      ? await explainPartition(context, parsePartitionName(group.place)!, isJson ? english : printer.translate, options)
       : undefined;
-  const diagnoses = await diagnose(context, (view) => {
-    const read = group?.offsets.map((each) => findPartition(view, each)!) ?? [];
-    return [
-      ...(partitionExplanation ? [] : coordinatorSymptom(view, offsetsTopic, id)),
-      ...partitionSymptom(view, read, ['no-leader']),
-      ...offsetSymptom(view, problems),
-    ];
-  });
+  const diagnoses = await diagnose(
+    context,
+    (view) => {
+      const read = group?.offsets.map((each) => findPartition(view, each)!) ?? [];
+      return [
+        ...(partitionExplanation ? [] : coordinatorSymptom(view, offsetsTopic, id)),
+        ...partitionSymptom(view, read, ['no-leader']),
+        ...offsetSymptom(view, problems),
+      ];
+    },
+    options,
+  );
   const blocking = diagnoses.filter(({ kind }) => kind !== 'group-offset');
   const obstacles = blocking.flatMap(({ sentences }) => sentences);
   if (isJson) {
@@ -82,12 +86,13 @@ export async function explainGroup(
     printer.printText(['This is a copy. It has no members of the real group, and its offsets may be incomplete.'], 2);
   for (const line of group ? linesOf(group, partitionExplanation) : []) printer.printText(line, /* indent */ 2);
   for (const sentence of losses) printer.printText(sentence, /* indent */ 2);
-  printDiagnoses(printer, blocking);
+  const isWhole = options.all === true;
+  printDiagnoses(printer, blocking, isWhole);
   for (const { sentences } of problems) for (const sentence of sentences) printer.printText(sentence, /* indent */ 2);
-  for (const each of diagnoses) if (!blocking.includes(each)) printDiagnosis(printer, each);
+  for (const each of diagnoses) if (!blocking.includes(each)) printDiagnosis(printer, each, { isWhole });
   if (!partitionExplanation) return;
-  printer.printBlankLine();
-  printPartition(printer, partitionExplanation);
+  printer.beginBlock();
+  context.open().read((view) => printPartition(printer, view, partitionExplanation, { isWhole }));
 }
 
 function* linesOf(group: GroupOverview, partitionExplanation?: PartitionAnswer): Iterable<Phrase> {

@@ -22,6 +22,7 @@ import { idleWatermarkNotes, lossNotes, openTransactionNotes } from '../partitio
 import { retentionOf } from '../partition/retention';
 import { ExplainPrinter } from '../printer';
 import { unreachableBroker, unreachableLeader } from './broker';
+import { worstAmong } from './clusterSymptoms';
 import { displacedLeaders } from './displacedLeaders';
 import { automaticCreation, deletionText } from './topicOrigin';
 import { maxExplained, printTopic, type TopicAnswer } from './topicPage';
@@ -33,8 +34,13 @@ export async function explainTopic(
   { format, all = false, lang = userLanguage(context) }: ExplainOptions,
 ): Promise<void> {
   const printer = await ExplainPrinter.open(context, lang);
-  const diagnoses = await diagnose(context, (view) => partitionSymptom(view, view.partitions(view.topic(name)!)));
-  const displaced = await displacedLeaders(context, name);
+  const isShort = format !== 'json' && !all;
+  const isOfTopic = ({ topic }: Partition): boolean => topic === name;
+  const diagnoses = await diagnose(context, (view) => partitionSymptom(view, view.partitions(view.topic(name)!)), {
+    format,
+    worstOf: format === 'json' ? undefined : worstAmong(isOfTopic),
+  });
+  const displaced = await displacedLeaders(context, isOfTopic, !isShort || diagnoses.length === 0);
   context.open().read((view) => {
     const cluster = new ExampleCluster(view.profile, view);
     const summaryOf = (setting: string) =>
@@ -47,7 +53,7 @@ export async function explainTopic(
       ...(displaced && { displacedLeaders: displaced }),
     };
     if (format === 'json') printEnvelope(context.print, 'explain', inEnglish(answer));
-    else printTopic(printer, answer, all);
+    else printTopic(printer, view, answer, all);
   });
 }
 

@@ -1,6 +1,7 @@
 import type { Phrase } from '../../../../base/text/phrase';
+import { shortTimeText } from '../../../../base/text/timeText';
 import { isByCommand } from '../../../../sim/model/causes';
-import { isPartOfCopying } from '../../../../sim/model/knowledge';
+import { isPartOfCopying, knowledgeOf } from '../../../../sim/model/knowledge';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { commandOrReason } from '../../../../sim/story/causeText';
 import { nodeName } from '../../../common/obstacles/nodeObstacles';
@@ -17,6 +18,16 @@ const wordings: Wordings = {
 /** How `explain` names an obstacle as a cause. The sentence offers no command, because a repair needs a trial. */
 export function causeText(view: StoredCluster, obstacle: Obstacle): Phrase {
   return worded(wordings, view, obstacle);
+}
+
+/** Like `causeText`, but it says since when a process is down. A copy of a real cluster does not know that. */
+export function datedCauseText(view: StoredCluster, obstacle: Obstacle): Phrase {
+  const { kind, nodes } = obstacle;
+  const node = kind === 'not-running' || kind === 'frozen' ? view.node(nodes[0]!) : undefined;
+  if (!node || knowledgeOf(view) || failedStartCause(view, obstacle)) return causeText(view, obstacle);
+  const [name, time] = [nodeName(view, node.id), shortTimeText(node.processSinceMs, view.nowMs)];
+  if (node.process === 'killed') return ['{0} crashed at {1}', name, time];
+  return [kind === 'frozen' ? '{0} has been frozen since {1}' : '{0} has been stopped since {1}', name, time];
 }
 
 export function failedStartCause(view: StoredCluster, { nodes: [id] }: Obstacle): Phrase | undefined {

@@ -1,59 +1,79 @@
 import { byRules } from '../../../../base/orderedRules';
 import type { Phrase } from '../../../../base/text/phrase';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { allowsTrials } from '../../../common/command/cluster/trialLimit';
 import type { CliContext } from '../../../common/command/context';
-import { acknowledgedLosses, lossCount, type NextLeader } from '../partition/newLeader';
+import type { FormatOption } from '../../../common/command/printing/output';
+import { lossCount, maxListedRecords, type NextLeader } from '../partition/newLeader';
 import { Baseline, conditionOf, type Outcome, outageCount } from '../repairs/outcome';
 import type { Repair } from '../repairs/repair';
 import { leaderRepairs, waitForLeader } from '../repairs/solutions';
 import { fasterRepairs, testedRepairs } from '../repairs/testedRepairs';
 import type { Horizon } from './horizon';
-import { provedCauses } from './provedCauses';
 import type { Suspect } from './suspects';
 import { caseOf, type SymptomCase } from './symptomCase';
 import type { Symptom } from './symptoms';
 import { SymptomTrials } from './symptomTrials';
 import { type RunTrial, withTrials } from './trials';
 
-// Something is a cause only if removing it on a copy removes the symptom. A repair is offered only if it works there.
-
-type Cause = Pick<Suspect, 'kind' | 'nodes' | 'text' | 'otherWordings'> & {
-  readonly isProved: boolean;
-  /** No trial has proved it, but it keeps away a node for which the symptom waits. */
-  readonly isShown?: true;
-};
+// The state says what is in a symptom's way. A repair is offered only if it works on a copy.
 
 /** `--format json` prints these fields. */
 export interface Diagnosis extends Pick<Symptom, 'kind' | 'subject' | 'troubles'>, Horizon {
   readonly sentences: readonly Phrase[];
+  /** A clause for all that stands in the way, in the order in which the failing request meets it. */
+  readonly because: readonly Phrase[];
+  /** The faulty conditions among these. */
+  readonly causes: readonly Pick<Suspect, 'kind' | 'nodes' | 'text'>[];
+  readonly notes?: readonly Phrase[];
+  /** The cluster time (ms) of the diagnosis. */
+  readonly nowMs: number;
   /** The cluster time (ms) of its end without a command. Null if it outlasts the trial, and missing without one. */
   readonly endsAtMs?: number | null;
   /** The whole cluster after that end. */
   readonly outcome?: Outcome;
-  /** What running producers add to the causes. */
+  /** What running producers add to the obstacles. */
   readonly lastsBecause?: readonly Phrase[];
-  readonly causes: readonly Cause[];
-  /** What is no cause now, but would bring the symptom back. A repair removes that too. */
-  readonly returnsBecause?: readonly Phrase[];
   /** For a partition without a leader: the next one if the user does nothing. Null if none is elected. */
   readonly next?: NextLeader | null;
   /** Every page shows them in this order: the one that keeps most records comes first. */
   readonly repairs: readonly Repair[];
 }
 
-/** Finds the causes and the repairs of symptoms. It closes the sessions of this process. */
+export interface DiagnosisOptions extends FormatOption {
+  /** Orders the symptoms by the cluster without a command, so that only the first one needs trials of its own. */
+  readonly worstOf?: WorstOf | undefined;
+}
+
+/** @param waiting the outcome if the user does nothing */
+export type WorstOf = (view: StoredCluster, symptoms: readonly Symptom[], waiting: Outcome | undefined) => Symptom;
+
+/** Finds the obstacles and the repairs of symptoms. It closes the sessions of this process. */
 export async function diagnose(
   context: CliContext,
   findSymptoms: (view: StoredCluster) => readonly Symptom[],
+  { format, worstOf }: DiagnosisOptions,
 ): Promise<readonly Diagnosis[]> {
-  const cases = context.open().read((view) => findSymptoms(view).map((symptom) => caseOf(view, symptom)));
-  if (!cases.some(({ canTry, solutions }) => canTry || solutions)) return cases.map(withoutTrials);
+  const { symptoms, canTry } = context
+    .open()
+    .read((view) => ({ symptoms: findSymptoms(view), canTry: allowsTrials(view) }));
+  const casesAfter = (waiting: Outcome | undefined): readonly SymptomCase[] =>
+    context
+      .open()
+      .read((view) =>
+        (worstOf ? [worstOf(view, symptoms, waiting)] : symptoms).map((symptom) =>
+          caseOf(view, symptom, format === 'json' ? Infinity : maxListedRecords),
+        ),
+      );
+  if (symptoms.length === 0) return [];
+  if (!canTry) return casesAfter(undefined).map(withoutTrials);
   const condition = context.open().read(conditionOf);
   return withTrials(context, async (runTrial) => {
     const baseline = new Baseline(runTrial, condition);
+    const waited = await baseline.afterWaiting();
     const diagnoses: Diagnosis[] = [];
-    for (const each of cases) {
-      const found = each.canTry ? await byTrials(runTrial, each, baseline) : withoutTrials(each);
+    for (const each of casesAfter(waited && baseline.outcomeOfWaiting(waited))) {
+      const found = await byTrials(runTrial, each, baseline);
       const { repairs, ...next } = await nextLeaders(runTrial, each, baseline);
       diagnoses.push({ ...found, ...next, repairs: [...found.repairs, ...repairs].sort(mostRecordsFirst) });
     }
@@ -63,11 +83,10 @@ export async function diagnose(
 
 const mostRecordsFirst = byRules<Repair>(
   ({ price, outcome, newLeader }) =>
-    (price?.lostRecords ?? 0) +
-    (outcome?.lostByWaiting?.records ?? 0) +
-    (newLeader ? acknowledgedLosses(newLeader) : 0),
+    (price?.lostRecords ?? 0) + (outcome?.lostByWaiting?.records ?? 0) + (newLeader?.acknowledgedCount ?? 0),
   ({ newLeader }) => (newLeader ? lossCount(newLeader) : 0),
   ({ isSafe }) => !isSafe,
+  ({ outcome }) => outcome?.meanwhile?.length ?? 0,
   ({ outcome, isSafe }) => (isSafe ? outageCount(outcome) : 0),
 );
 
@@ -77,24 +96,23 @@ async function nextLeaders(
   baseline: Baseline,
 ): Promise<Pick<Diagnosis, 'next' | 'repairs'>> {
   if (!partition || !solutions) return { repairs: [] };
-  const next = (await runTrial([], (copy) => waitForLeader(copy, partition, solutions.records))) ?? null;
+  const mayCome = !(await baseline.afterWaiting())?.isStill;
+  const next = (mayCome && (await runTrial([], (copy) => waitForLeader(copy, partition, solutions.records)))) || null;
   return { next, repairs: await leaderRepairs(runTrial, partition, solutions, next, baseline) };
 }
 
-function withoutTrials({
-  symptom: { kind, subject, troubles },
-  sentences,
-  lastsBecause,
-  likelySuspects,
-  shownSuspects,
-}: SymptomCase): Diagnosis {
+function withoutTrials({ symptom, sentences, because, causes, notes, lastsBecause, nowMs }: SymptomCase): Diagnosis {
+  const { kind, subject, troubles } = symptom;
   return {
     kind,
     subject,
     sentences,
     ...(troubles && { troubles }),
+    nowMs,
+    because,
+    causes: causes.map(({ kind, nodes, text }) => ({ kind, nodes, text })),
+    ...(notes.length > 0 && { notes }),
     ...(lastsBecause.length > 0 && { lastsBecause }),
-    causes: unprovedCauses(likelySuspects, shownSuspects),
     repairs: [],
   };
 }
@@ -104,31 +122,11 @@ async function byTrials(runTrial: RunTrial, known: SymptomCase, baseline: Baseli
   const { atMs: ownEndMs, outcome, ...horizon } = await trials.ownEnd();
   const endsAtMs = known.lastsBecause.length > 0 ? null : ownEndMs;
   const lasts = endsAtMs === null;
-  const { all: proved, later } = await provedCauses(trials.before(ownEndMs ?? Infinity), known);
-  const present = proved.filter((each) => !later.includes(each));
-  const possible = lasts ? known.likelySuspects : known.awaitedSuspects;
   return {
     ...withoutTrials(known),
     endsAtMs,
     ...(outcome && !lasts && { outcome }),
     ...horizon,
-    causes: present.length > 0 ? present.map(asProvedCause) : unprovedCauses(possible, known.shownSuspects),
-    ...(later.length > 0 && { returnsBecause: later.map(({ text }) => text) }),
-    repairs: lasts ? await testedRepairs(trials, known, proved) : await fasterRepairs(trials, known, proved, endsAtMs),
+    repairs: lasts ? await testedRepairs(trials, known) : await fasterRepairs(trials, known, endsAtMs),
   };
-}
-
-const asProvedCause = ({ kind, nodes, text, otherWordings }: Suspect): Cause => ({
-  kind,
-  nodes,
-  text,
-  ...(otherWordings && { otherWordings }),
-  isProved: true,
-});
-
-function unprovedCauses(suspects: readonly Suspect[], shown: readonly Suspect[]): readonly Cause[] {
-  return suspects.map((suspect) => {
-    const { kind, nodes, text } = suspect;
-    return { kind, nodes, text, isProved: false, ...(shown.includes(suspect) && { isShown: true }) };
-  });
 }

@@ -1,110 +1,77 @@
 import { groupBy } from '../../../../base/protocol/perTopic';
-import { parsePartitionName } from '../../../../base/protocol/topicPartition';
-import { countPhrase, english, type Phrase } from '../../../../base/text/phrase';
-import { shellText } from '../../../../base/text/shell';
-import { timeText } from '../../../../base/text/timeText';
-import { lossText, outcomeText } from '../partition/newLeader';
+import { durationPhrase } from '../../../../base/text/durations';
+import { english, joinPhrases, type Message, type Phrase } from '../../../../base/text/phrase';
+import { lossText } from '../partition/newLeader';
 import type { ExplainPrinter } from '../printer';
-import { outcomeTexts, repairLossTexts, waitingLossTexts } from '../repairs/outcome';
-import { planFile } from '../repairs/reassignmentPlans';
-import type { Repair } from '../repairs/repair';
+import { blockIndent } from '../printer';
+import { outcomeTexts, waitingLossTexts } from '../repairs/outcome';
 import type { Diagnosis } from './diagnosis';
+import { type DiagnosisDetail, printFixes, topicOf } from './fixBlocks';
 import { horizonText } from './horizon';
 import { troubleList } from './troubles';
 
-const indent = 2;
-
-/** Prints the causes, the end and the repairs. @param linesAbove the sentences that the caller has just printed */
-export function printDiagnosis(
-  printer: ExplainPrinter,
-  diagnosis: Diagnosis,
-  linesAbove: readonly Phrase[] = [],
-): void {
-  const { endsAtMs, lookedUntilMs, lastsBecause = [], next, repairs, troubles = [], outcome } = diagnosis;
-  printCauses(printer, diagnosis, linesAbove);
-  if (troubles.length > 1) printer.printText(['In all, this affects {0}.', troubleList(troubles)], indent);
-  for (const reason of lastsBecause) printer.printText(reason, indent);
-  if (next)
-    printer.printText(['Without a command, broker {0} leads from {1} on.', next.leader, timeText(next.atMs)], indent);
-  else if (endsAtMs && next === undefined)
-    printer.printText(
-      [
-        repairs.length > 0 && !outcome?.lostByWaiting
-          ? 'You can wait: it ends by itself at {0}. A fix ends it sooner.'
-          : 'It ends by itself at {0}.',
-        timeText(endsAtMs),
-      ],
-      indent,
-    );
-  else if (lookedUntilMs) printer.printText(horizonText(lookedUntilMs), indent);
-  if (next && next.lost.length > 0) printer.printText(lossText(next.lost, topicOf(diagnosis)), indent);
-  for (const text of waitingLossTexts(outcome)) printer.printText(text, indent);
-  for (const text of outcome ? outcomeTexts(outcome) : []) printer.printText(text, 2 * indent);
-  printRepairs(printer, diagnosis, indent);
-}
-
-/** Leaves out a proved cause that one of `linesAbove` has named. */
-export function printCauses(
-  printer: ExplainPrinter,
-  { kind, causes, returnsBecause = [], endsAtMs }: Diagnosis,
-  linesAbove: readonly Phrase[] = [],
-): void {
-  const isAbove = (wording: Phrase): boolean =>
-    linesAbove.some((line) => `${english(line)}.`.includes(`${english(wording)}.`));
-  for (const { text, otherWordings = [], isProved, isShown } of causes) {
-    if (isShown) printer.printText(['Cause, as the state shows: {0}.', text], indent);
-    else if (!isProved) printer.printText(['Possible cause, not proved: {0}.', text], indent);
-    else if (![text, ...otherWordings].some(isAbove))
-      printer.printText(['Cause, proved on a copy: {0}.', text], indent);
-  }
-  for (const text of returnsBecause)
-    printer.printText(['No cause now, but it would bring the failure back: {0}.', text], indent);
-  const namesOwnCause = kind === 'group-offset' || kind === 'no-broker' || kind === 'few-brokers';
-  if (!endsAtMs && causes.length === 0 && !namesOwnCause) printer.printText(['kafka-lab has found no cause.'], indent);
-}
-
-export function printRepairs(printer: ExplainPrinter, diagnosis: Diagnosis, margin: number): void {
-  for (const [index, repair] of diagnosis.repairs.entries()) {
-    const { newLeader, outcome } = repair;
-    if (!newLeader) printer.printText(introductionOf(repair), margin);
-    else if (!diagnosis.repairs[index - 1]?.newLeader)
-      printer.printText(['Fixes, tested on a copy of this cluster:'], margin);
-    printer.printCommands(commandLines(repair), margin + 2);
-    const election = newLeader ? [outcomeText(newLeader, topicOf(diagnosis))] : [];
-    const afterwards = outcome ? outcomeTexts(outcome) : [];
-    for (const text of [...election, ...priceTexts(repair), ...afterwards]) printer.printText(text, margin + 4);
+/** The first line of an answer. */
+export function printHeadline(printer: ExplainPrinter, { kind, sentences }: Diagnosis): void {
+  const tone = ['small-isr', 'waiting-move', 'absent-node'].includes(kind) ? 'warning' : 'bad';
+  printer.beginBlock();
+  for (const [index, sentence] of sentences.entries()) {
+    if (index === 0) printer.printPainted(sentence, tone);
+    else printer.printText(sentence);
   }
 }
 
-export function commandLines({ commands, plan }: Pick<Repair, 'commands' | 'plan'>): readonly string[] {
-  return [...(plan ? [`echo '${plan}' > ${planFile}`] : []), ...commands.map(shellText)];
+/** Prints the obstacles, what happens without a command, and the fixes. */
+export function printDiagnosis(printer: ExplainPrinter, diagnosis: Diagnosis, detail: DiagnosisDetail): void {
+  const { because, lastsBecause = [], notes = [], troubles = [] } = diagnosis;
+  if (because.length + lastsBecause.length > 0) printer.beginBlock(['Why']);
+  for (const clause of detail.groupsRows ? withOneRowForNodes(diagnosis) : because)
+    printer.printClause(clause, blockIndent);
+  for (const reason of lastsBecause) printer.printText(reason, blockIndent);
+  printer.beginBlock();
+  for (const note of detail.isWhole || detail.showsNotes ? notes : []) printer.printText(note);
+  if (detail.isWhole && troubles.length > 1) printer.printText(['In all, this affects: {0}.', troubleList(troubles)]);
+  printForecast(printer, diagnosis, detail.isWhole);
+  printFixes(printer, diagnosis, detail);
 }
 
-function introductionOf({ text = ['Remove the cause.'], kind, isSafe, price }: Repair): Phrase {
-  if (isSafe) return ['A safe fix, tested on a copy: {0}', text];
-  const makesLossLikelier = ['broker-settings', 'fewer-replicas', 'lower-min-isr', 'acks-1'].includes(kind);
-  return [
-    makesLossLikelier || price?.lostRecords
-      ? 'A fix that can lose records, tested on a copy: {0}'
-      : 'A fix that loses no record, tested on a copy: {0}',
-    text,
+const downClauses: readonly string[] = ['{0} crashed at {1}', '{0} has been stopped since {1}', '{0} is not running'];
+
+function withOneRowForNodes({ because }: Diagnosis): readonly Phrase[] {
+  const down = because.filter(
+    (clause): clause is Message => typeof clause === 'object' && downClauses.includes(clause[0]),
+  );
+  if (down.length < 2) return because;
+  const row: Phrase = [
+    'not running: {0}',
+    joinPhrases(
+      down.map(([, name]) => name as Phrase),
+      '{0}, {1}',
+    )!,
   ];
+  return because.flatMap((clause): Phrase[] => {
+    if (clause === down[0]) return [row];
+    return down.includes(clause as Message) ? [] : [clause];
+  });
 }
 
-function* priceTexts({ price, newLeader, outcome }: Repair): Iterable<Phrase> {
-  if (price?.lostRecords)
-    yield [newLeader ? 'But other partitions lose {0}.' : 'It loses {0}.', countPhrase(price.lostRecords, 'record')];
-  if (outcome) yield* repairLossTexts(outcome);
-  // An outcome names them itself.
-  if (price?.offlinePartitions && !outcome?.worse.some(({ kind }) => kind === 'no-leader'))
-    yield ['It takes {0} offline.', countPhrase(price.offlinePartitions, 'partition')];
+function printForecast(printer: ExplainPrinter, diagnosis: Diagnosis, isWhole: boolean): void {
+  const { endsAtMs, lookedUntilMs, next, outcome, repairs, nowMs } = diagnosis;
+  if (next) {
+    const wait = durationPhrase(next.atMs - nowMs);
+    printer.beginBlock(['Without a fix: broker {0} leads in {1}', next.leader, wait]);
+  } else if (endsAtMs && next === undefined) {
+    printer.beginBlock(['Without a fix: it ends in {0}', durationPhrase(endsAtMs - nowMs)]);
+  } else if (lookedUntilMs) printer.printText(horizonText(lookedUntilMs));
+  else if (endsAtMs !== undefined && repairs.length === 0 && diagnosis.kind !== 'no-broker')
+    printer.printText(['It does not end by itself.']);
+  const ownLoss = next && next.lostCount > 0 ? [lossText(next, topicOf(diagnosis))] : [];
+  for (const text of [...ownLoss, ...waitingLossTexts(outcome)]) printer.printPainted(text, 'bad', blockIndent);
+  for (const text of outcome && isWhole ? outcomeTexts(outcome) : []) printer.printText(text, blockIndent);
 }
 
-const topicOf = ({ subject }: Diagnosis): string => parsePartitionName(subject)!.topic;
-
-/** Symptoms with the same causes and repairs become one diagnosis. */
+/** Symptoms with the same obstacles and repairs become one diagnosis. */
 export function joinedDiagnoses(diagnoses: readonly Diagnosis[]): readonly Diagnosis[] {
-  const keyOf = ({ causes, endsAtMs, next, repairs }: Diagnosis) => JSON.stringify([causes, endsAtMs, next, repairs]);
+  const keyOf = ({ because, endsAtMs, next, repairs }: Diagnosis) => JSON.stringify([because, endsAtMs, next, repairs]);
   return Array.from(groupBy(diagnoses, keyOf).values(), (alike) => {
     const troubles = alike.flatMap((each) => each.troubles ?? []);
     const all = alike.flatMap((each) => each.sentences);
@@ -114,20 +81,10 @@ export function joinedDiagnoses(diagnoses: readonly Diagnosis[]): readonly Diagn
 }
 
 /** Prints each symptom with its diagnosis. */
-export function printDiagnoses(printer: ExplainPrinter, diagnoses: readonly Diagnosis[]): void {
-  const joined = joinedDiagnoses(diagnoses);
-  for (const [index, diagnosis] of joined.entries()) {
-    if (index > 0) printer.printBlankLine();
-    for (const sentence of diagnosis.sentences) printer.printText(sentence, indent);
-    printDiagnosis(printer, diagnosis, diagnosis.sentences);
+export function printDiagnoses(printer: ExplainPrinter, diagnoses: readonly Diagnosis[], isWhole: boolean): void {
+  for (const diagnosis of joinedDiagnoses(diagnoses)) {
+    printHeadline(printer, diagnosis);
+    printDiagnosis(printer, diagnosis, { isWhole, showsNotes: true });
+    printer.beginBlock();
   }
-  if (joined.filter(({ repairs }) => repairs.length > 0).length > 1)
-    printer.printText(['Each fix was tested alone. Apply one, and then ask again.'], indent);
-}
-
-/** Ends a page that is taller than the screen with its worst failure, and the repair that keeps most records. */
-export function printSummary(printer: ExplainPrinter, [worst]: readonly Diagnosis[]): void {
-  if (!worst || !printer.hasScrolled) return;
-  printer.printHeading(['In short:']);
-  printDiagnoses(printer, [{ ...worst, sentences: worst.sentences.slice(0, 2), repairs: worst.repairs.slice(0, 1) }]);
 }

@@ -1,6 +1,5 @@
 import { partitionText } from '../../../../base/protocol/topicPartition';
 import type { Phrase } from '../../../../base/text/phrase';
-import { hasActiveLeader } from '../../../../sim/log/replication';
 import type { ClusterNode, Partition } from '../../../../sim/model/cluster';
 import { containerOfNode, projectOf } from '../../../../sim/model/containers';
 import { knowledgeOf } from '../../../../sim/model/knowledge';
@@ -30,13 +29,4 @@ export function goneReplicas(view: StoredCluster, partition: Partition): readonl
   const hasLeft = (node: ClusterNode): boolean =>
     isUnregistered(view, node) || (!hasProcess(node) && Boolean(projectOf(view)) && !containerOfNode(view, node.id));
   return partition.replicas.filter((id) => ids.includes(id) || hasLeft(view.node(id)!));
-}
-
-/** For a partition that waits for another replica to lead. No trial proves the unknown ones to be its cause. */
-export function unknownReplicaNotes(view: StoredCluster, partition: Partition): readonly Phrase[] {
-  const ids = unknownReplicas(view, partition);
-  const hasOthers = ids.length + partition.addingReplicas.length < partition.replicas.length;
-  return ids.length > 0 && hasOthers && !hasActiveLeader(view, partition)
-    ? [['{0}.', unknownReplicasText(partition, ids)]]
-    : [];
 }

@@ -4,12 +4,12 @@ import { updateContainer } from '../../../../sim/cluster/containers/storedProjec
 import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
 import { type ClusterNode, type Partition, targetReplicas } from '../../../../sim/model/cluster';
 import { containerOfNode, projectOf } from '../../../../sim/model/containers';
-import { type Fault, parseFault } from '../../../../sim/model/faults';
+import { type Fault, type FaultOf, parseFault } from '../../../../sim/model/faults';
 import { endpointText, hostKind } from '../../../../sim/model/listeners';
 import { isBroker } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { startContainers, stopContainers } from '../../../../sim/operations/containers';
-import { endFault, restoreVoterList } from '../../../../sim/operations/repairs';
+import { restoreVoterList } from '../../../../sim/operations/repairs';
 import { brokersPhrase } from '../../../../sim/story/basicEvents';
 import { Reachability } from '../../../../sim/story/reachability';
 import { zooKeeperReturn } from '../../../../sim/story/zooKeeperFailure';
@@ -19,27 +19,24 @@ import { unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
 import { addressObstacle, linkObstacle } from '../../../common/obstacles/linkObstacles';
 import {
   fullDiskOf,
-  nodeProblem,
   slowFollower,
   voterListObstacle,
   zooKeeperObstacle,
 } from '../../../common/obstacles/nodeObstacles';
 import type { Obstacle, ObstacleTable } from '../../../common/obstacles/obstacle';
 import { absenceOf, throttleObstacle } from '../../../common/obstacles/replicaObstacles';
-import { lostMajority } from '../../../views/status/effects';
 import { creationSettings, fittingSettings } from '../../../views/status/internalTopics';
 import { type ReplacedBroker, replacedBrokers } from '../../../views/status/replacedBrokers';
 import { unreachableBroker } from '../cluster/broker';
-import { replicaReplacement } from '../repairs/reassignmentPlans';
 import { type CommandStep, commandStep, type RepairStep, stepsThatStart } from '../repairs/repairSteps';
-import { brokerRepair, downVoters, restartWith, stepsWithPlan } from '../repairs/repairs';
-import { alterTopic, sizeLimitRepair, throttledCopies, throttleRemoval } from '../repairs/settingRepairs';
-import { causeText } from './causeWordings';
+import { brokerRepair, downVoters, restartWith } from '../repairs/repairs';
+import { sizeLimitRepair, throttledCopies, throttleRemoval } from '../repairs/settingRepairs';
+import { causeText, datedCauseText } from './causeWordings';
 import { isUnregistered, unknownReplicas, unknownReplicasText } from './goneBrokers';
 import type { Symptom } from './symptoms';
 import { trialCause } from './trials';
 
-/** A condition of the cluster that may cause a symptom. */
+/** A faulty condition of the cluster. `requestPath.ts` says whether it is in a symptom's way. */
 export interface Suspect {
   readonly kind:
     | Extract<Fault['kind'], 'cut' | 'delay' | 'slow-follower' | 'full-disk' | 'failed-dir' | 'wrong-address'>
@@ -58,19 +55,17 @@ export interface Suspect {
       );
   readonly nodes: readonly number[];
   readonly text: Phrase;
-  /** It is too unlikely to be named as a possible cause. */
-  readonly needsProof?: boolean;
-  /** How the sentences of a symptom say the same. */
-  readonly otherWordings?: readonly Phrase[] | undefined;
+  /** The link that is cut or slow. */
+  readonly link?: FaultOf<'cut'> | FaultOf<'delay'>;
   /** The commands with which a user removes it. Missing if that takes a decision, or an edit of a file. */
   readonly commands?: readonly CommandStep[];
   /** What the user does instead of commands, or besides them. */
   readonly advice?: Phrase;
-  /** Removes exactly this condition in a copy. The default is `commands`. */
+  /** Follows the `advice` in a copy. */
   readonly removal?: readonly RepairStep[];
 }
 
-/** The conditions that a trial tests for a symptom, in the order in which they can be removed. */
+/** The conditions that a fix of a symptom may have to remove, in the order in which they can be removed. */
 export function suspectsFor(view: StoredCluster, { kind, partition, topic, broker }: Symptom): readonly Suspect[] {
   // The cause is an event of the past, which no trial can remove.
   if (kind === 'group-offset') return [];
@@ -86,9 +81,9 @@ export function suspectsFor(view: StoredCluster, { kind, partition, topic, broke
   return [
     ...view.faults().flatMap((fault) => suspectOf(view, faultObstacle(view, parseFault(fault), absent))),
     ...suspectOf(view, zooKeeperObstacle(view)),
-    ...voters.flatMap((node) => voterSuspect(view, node)),
+    ...voters.flatMap((node) => nodeSuspect(view, node)),
     ...suspectOf(view, voterListObstacle(view)),
-    ...absent.flatMap((node) => brokerSuspect(view, node, partition)),
+    ...absent.flatMap((node) => nodeSuspect(view, node, partition)),
     ...nodes.filter(isBroker).flatMap((node) => addressSuspect(view, node)),
     ...replaced.map((each) => idSuspect(view, each)),
     ...(partition ? partitionSuspects(view, partition, kind) : []),
@@ -126,17 +121,17 @@ const suspectKinds: ObstacleTable<Suspect['kind'] | 'none'> = {
   throttle: 'throttle',
 };
 
-/** One suspect stands for the throttles of all replicas, so it has no nodes. */
-export function isSuspectOf(obstacle: Obstacle, { kind, nodes }: Suspect): boolean {
-  return suspectKinds[obstacle.kind] === kind && nodes.every((id) => obstacle.nodes.includes(id));
-}
-
 /** At most one suspect. @param partition the return of a node includes its disk with this partition */
 function suspectOf(view: StoredCluster, obstacle: Obstacle | undefined, partition?: Partition): readonly Suspect[] {
   const kind = obstacle ? suspectKinds[obstacle.kind] : 'none';
   if (!obstacle || kind === 'none') return [];
   return [
-    { kind, nodes: obstacle.nodes, text: causeText(view, obstacle), ...stepsThatRemove(view, obstacle, partition) },
+    {
+      kind,
+      nodes: obstacle.nodes,
+      text: datedCauseText(view, obstacle),
+      ...stepsThatRemove(view, obstacle, partition),
+    },
   ];
 }
 
@@ -144,25 +139,23 @@ function stepsThatRemove(
   view: StoredCluster,
   { kind, nodes, removal }: Obstacle,
   partition: Partition | undefined,
-): Pick<Suspect, 'commands' | 'removal' | 'advice'> {
+): Pick<Suspect, 'commands' | 'removal' | 'advice' | 'link'> {
   if (!removal) return {};
   switch (removal.by) {
     case 'ending-fault':
       return {
         commands: [commandStep(['kafka-lab', 'fault', 'clear', String(nodes[0])])],
-        removal: [faultEnding(removal.fault)],
+        ...((removal.fault.kind === 'cut' || removal.fault.kind === 'delay') && { link: removal.fault }),
       };
-    case 'zookeeper-return': {
-      const commands = zooKeeperReturn(view).map(commandStep);
-      return kind === 'zookeeper-emptied' ? { removal: [faultEnding({ kind }), ...commands] } : { commands };
-    }
+    case 'zookeeper-return':
+      return kind === 'zookeeper-emptied' ? {} : { commands: zooKeeperReturn(view).map(commandStep) };
     case 'node-return': {
       const { node } = removal;
       const isVoter = downVoters(view).some(({ id }) => id === node.id);
       const commands = isVoter ? stepsThatStart([node]) : brokerRepair(view, partition, [node.id]);
       // `broker start` uses the node's last working settings, so the compose file would fail again.
       const needsEdit = containerOfNode(view, node.id)?.exit?.setting !== undefined;
-      return needsEdit ? { removal: commands } : { commands };
+      return needsEdit ? {} : { commands };
     }
     case 'listing-voters': {
       // Only the user has the file with the right addresses, so no command is offered.
@@ -175,10 +168,6 @@ function stepsThatRemove(
     case 'ending-throttles':
       return { commands: throttleRemoval(view, removal.partition).map(commandStep) };
   }
-}
-
-function faultEnding(fault: Fault): RepairStep {
-  return { kind: 'change', apply: (copy) => copy.change(trialCause, (turn) => endFault(turn, fault)) };
 }
 
 /** @param absent the return of these brokers includes their disks */
@@ -195,21 +184,7 @@ function nodeSuspect(view: StoredCluster, node: ClusterNode, partition?: Partiti
   );
 }
 
-function voterSuspect(view: StoredCluster, node: ClusterNode): readonly Suspect[] {
-  return nodeSuspect(view, node).map((suspect) =>
-    lostMajority(view).length > 0
-      ? { ...suspect, text: ['{0}, so the quorum has no majority', suspect.text] }
-      : suspect,
-  );
-}
-
-function brokerSuspect(view: StoredCluster, node: ClusterNode, partition: Partition | undefined): readonly Suspect[] {
-  const otherWordings =
-    node.process === 'running' || isUnregistered(view, node) ? undefined : [nodeProblem(view, node.id)!];
-  return nodeSuspect(view, node, partition).map((suspect) => ({ ...suspect, otherWordings }));
-}
-
-/** The trial lets the broker advertise the address at which the clients or the other brokers do reach it. */
+/** The fix lets the broker advertise the address at which the clients or the other brokers do reach it. */
 function addressSuspect(view: StoredCluster, broker: ClusterNode): readonly Suspect[] {
   const reachability = new Reachability(view);
   const { addresses, brokers } = reachability;
@@ -229,7 +204,7 @@ function addressSuspect(view: StoredCluster, broker: ClusterNode): readonly Susp
   const closed = bound.find((each) => isRemote && each.name === name && hostKind(each.host) === 'loopback');
   const listeners =
     closed && broker.properties.listeners?.replace(endpointText(closed), endpointText({ ...closed, host: '0.0.0.0' }));
-  const removal = restartWith([broker.id], { ...(listeners && { listeners }), 'advertised.listeners': value }).map(
+  const commands = restartWith([broker.id], { ...(listeners && { listeners }), 'advertised.listeners': value }).map(
     commandStep,
   );
   const fact = causeText(view, addressObstacle(reachability, origin, broker)!);
@@ -237,7 +212,7 @@ function addressSuspect(view: StoredCluster, broker: ClusterNode): readonly Susp
   const text: Phrase = sharesListener
     ? ['{0}. Containers and clients outside them usually need separate listeners', fact]
     : fact;
-  return [{ kind: 'wrong-address', nodes: [broker.id], text, removal, ...(!projectOf(view) && { commands: removal }) }];
+  return [{ kind: 'wrong-address', nodes: [broker.id], text, ...(!projectOf(view) && { commands }) }];
 }
 
 function idSuspect(view: StoredCluster, { old, successor, settings, text, advice }: ReplacedBroker): Suspect {
@@ -268,7 +243,6 @@ function* partitionSuspects(view: StoredCluster, partition: Partition, kind: Sym
       nodes: [],
       text: ['the controller does not look at the move again'],
       commands,
-      needsProof: true,
     };
   }
   const limit = unmeetableSizeLimit(view, partition);
@@ -282,7 +256,6 @@ function* partitionSuspects(view: StoredCluster, partition: Partition, kind: Sym
     kind: 'few-replicas',
     nodes: [],
     text: ['the replication factor is {0}, so the ISR never reaches min.insync.replicas={1}', replicas.length, minIsr],
-    removal: [commandStep(alterTopic(view, partition, '--add-config', `min.insync.replicas=${replicas.length}`))],
   };
 }
 
@@ -295,20 +268,15 @@ function throttleSuspect(view: StoredCluster, partition: Partition): readonly Su
   const [first] = fetching.map((id) => causeText(view, throttleObstacle(view, partition, id)!));
   const present: Phrase | undefined =
     first && fetching.length > 1 ? ['{0}. A throttle also limits {1}', first, brokersPhrase(fetching.slice(1))] : first;
-  const text: Phrase = present ?? ['a throttle will limit how fast {0} can catch up', brokersPhrase(ids)];
+  // A throttle that slows no running replica is not in the way yet, so no page names it.
+  const text = present ?? '';
   const throttle: Obstacle = { kind: 'throttle', nodes: [], text, removal: { by: 'ending-throttles', partition } };
-  return suspectOf(view, throttle).map((suspect) => ({ ...suspect, needsProof: !present }));
+  return suspectOf(view, throttle);
 }
 
 function missingBrokerSuspect(view: StoredCluster, partition: Partition): readonly Suspect[] {
   const nodes = unknownReplicas(view, partition);
-  const move = nodes.length > 0 && replicaReplacement(view, partition);
-  if (!move) return [];
-  const removal = stepsWithPlan(move).map(
-    (step): RepairStep =>
-      typeof step === 'function' ? { kind: 'change', apply: step } : { kind: 'command', words: step, mayRepeat: true },
-  );
-  return [{ kind: 'missing-broker', nodes, text: unknownReplicasText(partition, nodes), removal }];
+  return nodes.length > 0 ? [{ kind: 'missing-broker', nodes, text: unknownReplicasText(partition, nodes) }] : [];
 }
 
 function settingSuspect(view: StoredCluster, topic: string): readonly Suspect[] {
@@ -319,14 +287,12 @@ function settingSuspect(view: StoredCluster, topic: string): readonly Suspect[] 
   const { setting, replicationFactor, minIsrSetting, minIsr } = settings;
   const hasFewBrokers = replicationFactor > ids.length;
   const limit: Phrase = hasFewBrokers ? countPhrase(ids.length, 'broker') : `${minIsrSetting}=${minIsr}`;
-  const running = ids.filter((id) => view.node(id)!.process === 'running');
   const text: Phrase = ['{0} does not fit {1}', `${setting}=${replicationFactor}`, limit];
   return [
     {
       kind: hasFewBrokers ? 'few-brokers' : 'few-replicas',
       nodes: [],
       text,
-      removal: restartWith(running, fitting).map(commandStep),
     },
   ];
 }

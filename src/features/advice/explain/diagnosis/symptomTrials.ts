@@ -1,20 +1,18 @@
-import { findPartition } from '../../../../sim/model/findPartition';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
-import { comeToRest, waitOnCopy } from '../../../common/command/cluster/waitOnCopy';
+import { waitOnCopy } from '../../../common/command/cluster/waitOnCopy';
 import { isReadAfterAcks1 } from '../partition/writes';
-import { type Aftermath, aftermathOf, type Baseline, conditionOf, type Outcome } from '../repairs/outcome';
-import { trialStepsOf } from '../repairs/repairSteps';
+import {
+  type AfterFix,
+  type Aftermath,
+  aftermathOf,
+  type Baseline,
+  conditionOf,
+  type Outcome,
+  tryFix,
+} from '../repairs/outcome';
 import { type Horizon, horizonOf } from './horizon';
-import type { Suspect } from './suspects';
 import type { SymptomCase } from './symptomCase';
 import type { RunTrial, TrialStep } from './trials';
-
-/** How a symptom has ended on a copy. */
-export interface SymptomEnd {
-  readonly atMs: number;
-  /** The leader of the symptom's partition at that time. */
-  readonly leader: number | undefined;
-}
 
 /** When the symptom ends without a command. Null if it stays. */
 export type OwnEnd = Horizon & { readonly atMs: number | null; readonly outcome?: Outcome };
@@ -40,6 +38,7 @@ export class SymptomTrials {
 
   async ownEnd(): Promise<OwnEnd> {
     const { partition } = this.known.symptom;
+    if ((await this.baseline.afterWaiting())?.isStill) return { atMs: null };
     const result = await this.runTrial([], (copy): OwnEnd => {
       // The page names the time of this end, so a partition counts as recovered only if it is so by then.
       const end = this.waitForEnd(copy, (ended) => this.aftermathOf(ended, ended.view.nowMs));
@@ -54,23 +53,12 @@ export class SymptomTrials {
   }
 
   /** The whole cluster after these steps, if they end the symptom. */
-  aftermath(steps: readonly TrialStep[]): Promise<Aftermath | undefined> {
-    return this.runTrial(steps, (copy) => this.waitForEnd(copy, (ended) => this.aftermathOf(ended))?.seen);
-  }
-
-  endWithout(removed: readonly Suspect[]): Promise<SymptomEnd | undefined> {
-    return this.runTrial(this.stepsThatRemove(removed), (copy) => this.waitForEnd(copy, comeToRest));
-  }
-
-  /** Whether the symptom ends for the present. Unlike with `endWithout`, it may come back later. */
-  async pausesWithout(removed: readonly Suspect[]): Promise<boolean> {
-    const end = await this.runTrial(this.stepsThatRemove(removed), (copy) => this.waitForEnd(copy, () => undefined));
-    return end !== undefined;
-  }
-
-  stepsThatRemove(removed: readonly Suspect[]): readonly TrialStep[] {
-    const inOrder = this.known.suspects.filter((each) => removed.includes(each));
-    return trialStepsOf(inOrder.flatMap((each) => each.removal ?? each.commands!));
+  aftermath(steps: readonly TrialStep[]): Promise<AfterFix | undefined> {
+    return tryFix(this.runTrial, steps, (copy) => {
+      const typedAtMs = copy.view.nowMs;
+      const end = this.waitForEnd(copy, (ended) => this.aftermathOf(ended));
+      return end && { ...end.seen, waitMs: end.atMs - typedAtMs };
+    });
   }
 
   async deliversWithAcks1(): Promise<boolean> {
@@ -87,13 +75,12 @@ export class SymptomTrials {
   private waitForEnd<Seen>(
     copy: ClusterSession,
     goOn: (copy: ClusterSession) => Seen,
-  ): (SymptomEnd & { readonly seen: Seen }) | undefined {
-    const { factsIn, partition } = this.known.symptom;
+  ): { readonly atMs: number; readonly seen: Seen } | undefined {
+    const { factsIn } = this.known.symptom;
     const isGone = () => factsIn(copy.view).length === 0;
     if (!waitOnCopy(copy, isGone) || copy.view.nowMs >= this.deadlineMs) return undefined;
     const atMs = copy.view.nowMs;
-    const leader = partition && findPartition(copy.view, partition)?.leader;
     const seen = goOn(copy);
-    return copy.read(isGone) ? { atMs, leader, seen } : undefined;
+    return copy.read(isGone) ? { atMs, seen } : undefined;
   }
 }

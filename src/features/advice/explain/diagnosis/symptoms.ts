@@ -4,36 +4,29 @@ import { countPhrase, nodePhrase, type Phrase } from '../../../../base/text/phra
 import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
 import { quotasOf } from '../../../../sim/log/replicationThrottle';
 import { writesAboveThrottle } from '../../../../sim/log/throttledCopies';
-import { isCatchingUp } from '../../../../sim/model/catchUp';
 import { noLeader, type Partition } from '../../../../sim/model/cluster';
 import { projectOf } from '../../../../sim/model/containers';
-import { isCopying } from '../../../../sim/model/copyRate';
 import { findPartition } from '../../../../sim/model/findPartition';
-import { isBroker, registeredBrokerIds, servingBrokerIds } from '../../../../sim/model/liveness';
+import { isBroker, registeredBrokerIds } from '../../../../sim/model/liveness';
 import { isAtFullSpeed } from '../../../../sim/model/quotaUsage';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../sim/model/topicNames';
 import { isZooKeeperStopped } from '../../../../sim/model/zooKeeperState';
-import { brokersPhrase } from '../../../../sim/story/basicEvents';
-import { confirmsWrites, hangingFollowers, unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
+import { confirmsWrites, unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
 import { nodeProblem } from '../../../common/obstacles/nodeObstacles';
-import { replicaObstacle } from '../../../common/obstacles/replicaObstacles';
-import { metadataOutage, moveEffects, nameList } from '../../../views/status/effects';
+import { nameList } from '../../../views/status/effects';
 import { creationProblems, outageOf, storesState } from '../../../views/status/internalTopics';
 import { type OffsetProblem, offsetProblems } from '../../../views/status/offsetProblems';
 import { reassignmentOf, reassignmentText } from '../../../views/status/reassignments';
 import { replacedBrokers } from '../../../views/status/replacedBrokers';
 import { leadsInOldEpoch } from '../../../views/status/staleLeaders';
-import { unreachableBroker } from '../cluster/broker';
+import { answersClients, unreachableBroker } from '../cluster/broker';
 import { deletionText } from '../cluster/topicOrigin';
-import { leaderCandidates } from '../partition/nextLeader';
 import { retentionOf } from '../partition/retention';
-import { copiedOutsideIsr } from './causes';
 import { failedStarts } from './failedStarts';
-import { unknownReplicaNotes } from './goneBrokers';
 import { isOutage, type Trouble, troubleOf } from './troubles';
 
-/** Something that fails. It names no cause, because only a trial can prove one. */
+/** Something that fails. `requestPath.ts` says what stands in its way. */
 export interface Symptom {
   readonly kind:
     | keyof typeof partitionFacts
@@ -52,86 +45,75 @@ export interface Symptom {
   /** The internal topic that is missing, or the node that does not answer. */
   readonly topic?: string;
   readonly broker?: number;
+  /** The broker that cannot connect to `broker`. The default is the user's clients. */
+  readonly from?: number | undefined;
+  /** The leader has refused the request, so the way to it is open. */
+  readonly hasReachedLeader?: boolean;
   /** The offsets of one group that are not in their logs. */
   readonly offsets?: readonly OffsetProblem[];
   /** Describes the symptom in the cluster or in a copy. Empty if it is not there. */
   readonly factsIn: (view: StoredCluster) => readonly Phrase[];
 }
 
+function silentLeaderText(partition: Partition): Phrase {
+  return ['{0} does not answer, so its producers and consumers wait.', partitionText(partition)];
+}
+
+/** What becomes of a write that arrives at a working leader. Empty if it is confirmed. */
+function refusalFacts(view: StoredCluster, partition: Partition): readonly Phrase[] {
+  const name = partitionText(partition);
+  if (unmeetableSizeLimit(view, partition) !== undefined)
+    return [['The leader of {0} refuses every record as too large.', name]];
+  if ((isInternalTopic(partition.topic) ? storesState : confirmsWrites)(view, partition)) return [];
+  const isTooSmall = partition.isr.length < effectiveMinIsr(view, partition);
+  return [[isTooSmall ? '{0} refuses writes with acks=all.' : 'Writes to {0} with acks=all wait.', name]];
+}
+
 const partitionFacts = {
   deletion: (view, { topic }) => (view.topic(topic)!.deleting ? [deletionText(topic)] : []),
-  'no-leader'(view, partition) {
+  'no-leader'(view, partition): readonly Phrase[] {
     const { leader } = partition;
     const name = partitionText(partition);
-    const notes = [
-      ...unknownReplicaNotes(view, partition),
-      ...killedCandidates(view, partition),
-      ...keyedWrites(view, partition),
-    ];
-    if (leader === noLeader) return [['{0} has no leader.', name], ...whyNoneTakesOver(view, partition), ...notes];
+    if (leader === noLeader) return [['{0} has no leader, so its producers and consumers wait.', name]];
     if (hasActiveLeader(view, partition)) return [];
-    const sentence = leadsInOldEpoch(view, partition)
-      ? 'Broker {0} leads {1}, but has missed its new leader epoch.'
-      : 'Broker {0} leads {1}, but does not answer.';
-    return [[sentence, leader, name], ...unreachableBroker(view, leader), ...notes];
+    return leadsInOldEpoch(view, partition)
+      ? [['Broker {0} leads {1}, but has missed its new leader epoch.', leader, name]]
+      : [silentLeaderText(partition)];
   },
   'no-writes'(view, partition): readonly Phrase[] {
-    const { topic, leader, isr } = partition;
-    const [name, minIsr] = [partitionText(partition), effectiveMinIsr(view, partition)];
     if (!hasActiveLeader(view, partition)) return partitionFacts['no-leader'](view, partition);
-    const facts = [...unreachableBroker(view, leader)];
-    if (unmeetableSizeLimit(view, partition) !== undefined)
-      facts.push(['The leader of {0} refuses every record as too large.', name]);
-    if ((isInternalTopic(topic) ? storesState : confirmsWrites)(view, partition)) return facts;
-    const hanging = brokersPhrase(hangingFollowers(view, partition));
-    if (isr.length >= minIsr)
-      return [
-        ...facts,
-        ['Writes to {0} with acks=all wait. Still in the ISR, but not keeping up: {1}.', name, hanging],
-      ];
-    const sentence = 'The leader refuses acks=all: the ISR of {0} has {1}, but min.insync.replicas requires {2}.';
-    return [...facts, [sentence, name, countPhrase(isr.length, 'broker'), minIsr], ...whoCatchesUp(view, partition)];
+    return answersClients(view, partition.leader) ? refusalFacts(view, partition) : [silentLeaderText(partition)];
   },
-  'waiting-move'(view, partition) {
+  'waiting-move'(_, partition) {
     const move = reassignmentOf(partition);
-    return move ? [reassignmentText(move), ...moveEffects(view, partition).map(({ text }) => text)] : [];
+    return move ? [reassignmentText(move)] : [];
   },
-  'small-isr': (view, partition) =>
-    partition.replicas
-      .filter((id) => !partition.isr.includes(id) && !partition.addingReplicas.includes(id))
-      .map((id) => {
-        const reason = replicaObstacle(view, partition, id)?.text ?? copiedOutsideIsr(view, partition, id);
-        return [
-          'The ISR of {0} lacks replica {1}: {2}.',
-          partitionText(partition),
-          id,
-          reason ?? ['it is catching up'],
-        ];
-      }),
+  'small-isr'(_, partition): readonly Phrase[] {
+    const wanted = partition.replicas.filter((id) => !partition.addingReplicas.includes(id));
+    const count = wanted.filter((id) => partition.isr.includes(id)).length;
+    if (count === wanted.length) return [];
+    return [['{0} has only {1} of {2} replicas in sync.', partitionText(partition), count, wanted.length]];
+  },
 } satisfies Record<string, (view: StoredCluster, partition: Partition) => readonly Phrase[]>;
 
-function whoCatchesUp(view: StoredCluster, partition: Partition): readonly Phrase[] {
-  const isBehind = (id: number) => isCatchingUp(view, partition, id) || isCopying(view, partition, id);
-  const ids = partition.replicas.filter((id) => isBehind(id) && servingBrokerIds(view).has(id));
-  return ids.length > 0 ? [['Started, but still catching up: {0}.', brokersPhrase(ids)]] : [];
+/** The symptom of the first of these partitions whose leader refuses or holds a write that has reached it. */
+export function refusalSymptom(view: StoredCluster, partitions: readonly Partition[]): readonly Symptom[] {
+  const partition = partitions.find((each) => hasActiveLeader(view, each) && refusalFacts(view, each).length > 0);
+  if (!partition) return [];
+  const factsIn = (cluster: StoredCluster): readonly Phrase[] => {
+    const now = findPartition(cluster, partition)!;
+    const facts = hasActiveLeader(cluster, now)
+      ? refusalFacts(cluster, now)
+      : partitionFacts['no-leader'](cluster, now);
+    return withOutage(partition, facts);
+  };
+  return [{ kind: 'no-writes', subject: partitionText(partition), partition, hasReachedLeader: true, factsIn }];
 }
 
-function whyNoneTakesOver(view: StoredCluster, partition: Partition): readonly Phrase[] {
-  if (partition.replicas.length === 1) return [['It has only one replica, so no other broker can take over.']];
-  const behind = partition.replicas.filter(
-    (id) => servingBrokerIds(view).has(id) && !leaderCandidates(partition).includes(id),
-  );
-  return behind.length > 0 ? [['Alive, but not in sync: {0}.', brokersPhrase(behind)]] : [];
-}
-
-/** A trial finds no cause in a killed broker if its start does not help, because the controller waits for the ELR. */
-export function killedCandidates(view: StoredCluster, partition: Partition): readonly Phrase[] {
-  const stopped = partition.elr.filter((id) => view.node(id)?.process === 'stopped');
-  if (stopped.length === 0 || hasActiveLeader(view, partition)) return [];
-  const sentence = 'Note: {0}. After its restart it is not in the ELR, so a clean election waits for {1}.';
-  return [...partition.isr, ...partition.elr]
-    .filter((id) => view.node(id)?.process === 'killed')
-    .map((id) => [sentence, nodeProblem(view, id)!, brokersPhrase(stopped)]);
+/** A failing partition of Kafka's own topics stops a coordinator. */
+function withOutage(partition: Partition, facts: readonly Phrase[]): readonly Phrase[] {
+  const stopsCoordinator = isInternalTopic(partition.topic) && facts.length > 0;
+  return stopsCoordinator ? [outageOf(partition.topic, partitionText(partition)), ...facts] : facts;
 }
 
 /** The throttled replicas that the producers leave behind. A trial cannot see that, because a copy has no producers. */
@@ -169,13 +151,10 @@ export function partitionSymptom(
   for (const kind of kinds) {
     const partition = suspicious.find((each) => partitionFacts[kind](view, each).length > 0);
     if (!partition) continue;
-    const stopsCoordinator = isInternalTopic(partition.topic) && isOutage(kind);
     const factsIn = (cluster: StoredCluster) => {
       const now = findPartition(cluster, partition);
       const facts = now ? partitionFacts[kind](cluster, now) : [];
-      return stopsCoordinator && facts.length > 0
-        ? [outageOf(partition.topic, partitionText(partition)), ...facts]
-        : facts;
+      return isOutage(kind) ? withOutage(partition, facts) : facts;
     };
     return [{ kind, subject: partitionText(partition), partition, factsIn }];
   }
@@ -215,7 +194,7 @@ export function controllerSymptom(view: StoredCluster): readonly Symptom[] {
   const factsIn = (cluster: StoredCluster): readonly Phrase[] =>
     cluster.controller.isAvailable(cluster)
       ? []
-      : [metadataOutage(cluster)[0]?.text ?? ['No controller is active, and only a controller can elect leaders.']];
+      : [['No controller is active, and only a controller can elect leaders.']];
   return present(view, { kind: 'no-controller', subject: '', factsIn });
 }
 
@@ -233,7 +212,7 @@ export function placementSymptom(view: StoredCluster, replicas: number): readonl
 /** Empty if the user's clients reach the broker. @param from a broker that connects instead */
 export function brokerSymptom(view: StoredCluster, broker: number, from?: number): readonly Symptom[] {
   const factsIn = (cluster: StoredCluster) => unreachableBroker(cluster, broker, from);
-  return present(view, { kind: 'unreachable', subject: `broker ${broker}`, broker, factsIn });
+  return present(view, { kind: 'unreachable', subject: `broker ${broker}`, broker, from, factsIn });
 }
 
 /** One symptom for each node that is absent, or that the user's clients do not reach. */

@@ -1,4 +1,5 @@
 import { byRules } from '../../../../base/orderedRules';
+import { groupBy } from '../../../../base/protocol/perTopic';
 import { partitionText } from '../../../../base/protocol/topicPartition';
 import { countPhrase, joinPhrases, type Phrase } from '../../../../base/text/phrase';
 import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
@@ -9,26 +10,30 @@ import { isInternalTopic } from '../../../../sim/model/topicNames';
 import { confirmsWrites, hangingFollowers, unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
 import { storesState } from '../../../views/status/internalTopics';
 import { reassignmentOf } from '../../../views/status/reassignments';
-import { unreachableBroker } from '../cluster/broker';
+import { answersClients } from '../cluster/broker';
 import { leaderCandidates } from '../partition/nextLeader';
 
 // The worst symptom of every partition, without its sentences. So it is quick enough for the whole cluster.
 
-/** The worst comes first. {0} is a number of partitions, and {1} has their names. */
-const troubleLabels = {
-  'no-leader': '{0} without a leader ({1})',
-  'no-writes': '{0} where acks=all fails or waits ({1})',
-  'waiting-move': '{0} with an unfinished move ({1})',
-  'small-isr': '{0} with a replica out of sync ({1})',
-} as const;
+/** The worst comes first. */
+const troubleKinds = ['no-leader', 'no-writes', 'waiting-move', 'small-isr'] as const;
+export type TroubleKind = (typeof troubleKinds)[number];
 
-export type TroubleKind = keyof typeof troubleLabels;
-const troubleKinds = Object.keys(troubleLabels) as readonly TroubleKind[];
+/** The words of `status`, the worst first. */
+const troubleLabels = {
+  'no-leader': 'no leader',
+  'silent-leader': 'leader does not answer',
+  'no-writes': 'acks=all fails or waits',
+  'waiting-move': 'unfinished reassignment',
+  'small-isr': 'replica out of sync',
+} as const;
 
 /** `--format json` prints these fields. */
 export interface Trouble {
   readonly partition: string;
   readonly kind: TroubleKind;
+  /** Set if a leader is listed, but does not answer the user's clients. */
+  readonly silentLeader?: number;
 }
 
 export interface TroubledPartition {
@@ -46,14 +51,14 @@ export const rankOf = (kind: TroubleKind | undefined): number =>
 export const isOutage = (kind: string): boolean => kind === 'no-leader' || kind === 'no-writes';
 
 /** Kafka's own topics come last, so that a short list names the user's. A topic that is being deleted is left out. */
-export function troubledPartitions(view: StoredCluster): readonly TroubledPartition[] {
+export function troubledPartitions(view: StoredCluster, topics = view.topics()): readonly TroubledPartition[] {
   const reachable = new Map<number, boolean>();
   const reaches = (leader: number): boolean => {
-    if (!reachable.has(leader)) reachable.set(leader, unreachableBroker(view, leader).length === 0);
+    if (!reachable.has(leader)) reachable.set(leader, answersClients(view, leader));
     return reachable.get(leader)!;
   };
   const found: TroubledPartition[] = [];
-  for (const topic of view.topics().toSorted(byRules(({ name }) => isInternalTopic(name))))
+  for (const topic of topics.toSorted(byRules(({ name }) => isInternalTopic(name))))
     for (const partition of topic.deleting ? [] : view.partitions(topic)) {
       const isLed = hasActiveLeader(view, partition);
       const isReachable = isLed && reaches(partition.leader);
@@ -84,9 +89,10 @@ export function awaitedBrokers(view: StoredCluster, partition: Partition, kind: 
   return [...replicas.filter((id) => needsMore && !isr.includes(id)), ...hangingFollowers(view, partition)];
 }
 
-export const asTrouble = ({ partition, kind }: TroubledPartition): Trouble => ({
+export const asTrouble = ({ partition, kind, isReachable }: TroubledPartition): Trouble => ({
   partition: partitionText(partition),
   kind,
+  ...(!isReachable && partition.leader !== noLeader && { silentLeader: partition.leader }),
 });
 
 const maxNamed = 3;
@@ -96,12 +102,27 @@ export function firstNames(names: readonly string[]): string {
   return [...names.slice(0, maxNamed), ...(names.length > maxNamed ? ['...'] : [])].join(', ');
 }
 
-/** One phrase for each kind, the worst first: "2 partitions without a leader (pay-0, pay-1)". */
-export function troubleCounts(troubles: readonly Trouble[]): readonly Phrase[] {
-  return troubleKinds.flatMap((kind): Phrase[] => {
-    const names = troubles.filter((each) => each.kind === kind).map(({ partition }) => partition);
-    return names.length > 0 ? [[troubleLabels[kind], countPhrase(names.length, 'partition'), firstNames(names)]] : [];
+/** Equal troubles, the worst first. */
+export function troubleRows(
+  troubles: readonly Trouble[],
+): readonly { readonly label: Phrase; readonly isOutage: boolean; readonly names: readonly string[] }[] {
+  const byLabel = groupBy(troubles, ({ kind, silentLeader }) => (silentLeader === undefined ? kind : 'silent-leader'));
+  return Object.entries(troubleLabels).flatMap(([key, label]) => {
+    const alike = byLabel.get(key as keyof typeof troubleLabels);
+    return alike
+      ? { label: [label], isOutage: isOutage(alike[0]!.kind), names: alike.map((each) => each.partition) }
+      : [];
   });
+}
+
+/** One phrase for each kind, the worst first: "no leader in 2 partitions (pay-0, pay-1)". */
+export function troubleCounts(troubles: readonly Trouble[]): readonly Phrase[] {
+  return troubleRows(troubles).map(({ label, names }) => [
+    '{0} in {1} ({2})',
+    label,
+    countPhrase(names.length, 'partition'),
+    firstNames(names),
+  ]);
 }
 
 /** @param troubles at least one */

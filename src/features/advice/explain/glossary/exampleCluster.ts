@@ -16,10 +16,12 @@ import { brokerConfigText, decidingController } from '../../../../sim/model/effe
 import type { ClusterEvent } from '../../../../sim/model/event';
 import { isBroker } from '../../../../sim/model/liveness';
 import { logDirsOf } from '../../../../sim/model/logDirs';
+import { hasReplicaOutOfSync } from '../../../../sim/model/partitionHealth';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { currentActivity } from '../../../common/activity/current';
 import type { CliContext } from '../../../common/command/context';
 import { suggestedServer } from '../../../common/command/hints/suggestedServer';
+import { nodeObstacle } from '../../../common/obstacles/nodeObstacles';
 import type { ComposeAdvice } from '../../../views/status/compose/advice';
 import type { Symptom } from '../diagnosis/symptoms';
 import { type Finding, findingFor, otherSymptomFor } from '../logLines/findings';
@@ -150,11 +152,16 @@ export class ExampleCluster {
 
   /**
    * The commands that demonstrate a term. They stop brokers, place replicas and read files as in a cluster from
-   * `kafka-lab init`. A cluster of another shape gets only those that change nothing. The others get a new folder.
+   * `kafka-lab init`. A cluster of another shape, or with a trouble, gets only those that change nothing.
+   * The others get a new folder.
    */
   demonstration(commands: readonly string[]): readonly string[] {
     const { view, profile } = this;
-    if (!view || hasDefaultShape(view) || (view.nodes().some(isBroker) && commands.every(onlyShows)))
+    if (
+      !view ||
+      (hasDefaultShape(view) && isUndisturbed(view)) ||
+      (view.nodes().some(isBroker) && commands.every(onlyShows))
+    )
       return this.runnableCommands(commands);
     const [, ...steps] = new ExampleCluster(profile, undefined).runnableCommands(commands);
     return [
@@ -258,5 +265,16 @@ function hasDefaultShape(view: StoredCluster): boolean {
       const node = view.node(id);
       return node?.role === 'broker' && node.port === 9091 + id && logDirsOf(node).join() === `/var/kafka/data-${id}`;
     })
+  );
+}
+
+/** Whether all nodes run without a fault, and the example topic has a full ISR if it exists. */
+function isUndisturbed(view: StoredCluster): boolean {
+  const topic = view.topic(exampleTopic);
+  return (
+    view.nodes().every(({ id }) => !nodeObstacle(view, id)) &&
+    view.faults().length === 0 &&
+    view.controller.isAvailable(view) &&
+    !(topic && view.partitions(topic).some(hasReplicaOutOfSync))
   );
 }

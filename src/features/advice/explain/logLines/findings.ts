@@ -26,6 +26,7 @@ import {
   type PartitionSymptomKind,
   partitionSymptom,
   placementSymptom,
+  refusalSymptom,
   type Symptom,
   usablePartitions,
 } from '../diagnosis/symptoms';
@@ -85,7 +86,12 @@ function offsetProblemsIn(view: StoredCluster, line: string): readonly OffsetPro
     .filter((each) => names === undefined || names.includes(partitionText(each)));
 }
 
-const writes = inPartitions('deletion', 'no-leader', 'no-writes');
+const refusedByLeader = /Not_?Enough_?Replicas|min[._]isr|in-sync replicas/i;
+const writes: Search = (view, line) => [
+  ...(refusedByLeader.test(line) ? refusalSymptom(view, partitionsIn(view, line) ?? usablePartitions(view)) : []),
+  ...inPartitions('deletion', 'no-leader')(view, line),
+  ...(refusedByLeader.test(line) ? [] : inPartitions('no-writes')(view, line)),
+];
 const leader: Search = (view, line) => [
   ...inPartitions('deletion', 'no-leader')(view, line),
   ...[...new Set(partitionsIn(view, line)?.map((each) => each.leader))].flatMap((id) =>
@@ -107,6 +113,10 @@ const timeout: Search = (view, line) => {
   if (aboutTransactions.test(line) || aboutGroups.test(line))
     return [...coordinator(view, line), ...(named ? leader(view, line) : []), ...noBootstrap];
   if (named?.length) return (/Consumer|position|offsets|metadata/.test(line) ? leader : writes)(view, line);
+  const leads = ({ broker: id }: Symptom) => usablePartitions(view).some((each) => each.leader === id);
+  // A client asks each partition's leader for its offsets, and its error names none of them.
+  if (/offsets by times|listOffsets/.test(line))
+    return [...noBootstrap, ...inPartitions('no-leader')(view, line), ...unreachable.flat().filter(leads)];
   return [...broker(view, line), ...controllerSymptom(view), ...noBootstrap];
 };
 

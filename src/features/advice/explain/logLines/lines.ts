@@ -189,7 +189,7 @@ function nodeRepair([diagnosis]: readonly Diagnosis[]): readonly string[] | unde
 export async function explainLine(
   context: CliContext,
   line: string,
-  { format, lang = userLanguage(context) }: ExplainOptions,
+  { format, all = false, lang = userLanguage(context) }: ExplainOptions,
 ): Promise<string | undefined> {
   const printer = await ExplainPrinter.open(context, lang);
   const [entry, ofException] = entriesFor(context.packageFolder, line);
@@ -216,9 +216,9 @@ export async function explainLine(
       cluster.finding(entry ?? { finds: 'partition' }, line) ?? (ofException && cluster.finding(ofException, line)),
   );
   const symptom = finding?.symptom;
-  const diagnoses = symptom ? await diagnose(context, () => [symptom]) : [];
+  const diagnoses = symptom ? await diagnose(context, () => [symptom], { format }) : [];
   const other = ExampleCluster.use(context, (cluster) => cluster.otherSymptom(line, finding));
-  const otherDiagnoses = other ? await diagnose(context, () => [other]) : [];
+  const otherDiagnoses = other ? await diagnose(context, () => [other], { format }) : [];
   const advice =
     entry && ExampleCluster.use(context, (cluster) => fileAdviceFor(cluster, entry, [...diagnoses, ...otherDiagnoses]));
   const price = format === 'json' ? undefined : await priceOfEdits(context, advice);
@@ -240,20 +240,20 @@ export async function explainLine(
         });
       else {
         printer.printHeading(title);
-        if (findings || advice) printer.printHeading(['In this cluster:']);
+        if ((findings || advice) && !symptom) printer.printHeading(['In this cluster:']);
         else if (events.length > 0)
           printer.printText([
             other
               ? 'These earlier events may explain the line:'
               : 'kafka-lab finds no cause now. These earlier events may explain the line:',
           ]);
-        else if (entry.finds && cluster.exists && !other)
+        else if (entry.finds && cluster.exists && !other && !symptom)
           printer.printText(['kafka-lab finds no cause in this cluster now. It may have ended, or be in the client.']);
-        if (symptom) printDiagnoses(printer, diagnoses);
+        if (symptom) printDiagnoses(printer, diagnoses, all);
         else for (const sentence of findings ?? []) printer.printText(sentence, /* indent */ 2);
         for (const event of events) printer.printEvent(event);
         if (other) printer.printHeading(['This also fails now. It may not be the cause of the line:']);
-        printDiagnoses(printer, otherDiagnoses);
+        printDiagnoses(printer, otherDiagnoses, all);
         if (advice) printAdvice(printer, advice, price);
         if (findings || advice || other || events.length > 0) printer.printHeading(['In general:']);
         if (isGeneral && !symptom)
@@ -276,8 +276,7 @@ export async function explainLine(
     if (format === 'json')
       printEnvelope(context.print, 'explain', { fields, ...(symptom && { diagnoses: inEnglish(diagnoses) }) });
     else {
-      if (symptom) printer.printHeading(['In this cluster:']);
-      printDiagnoses(printer, diagnoses);
+      printDiagnoses(printer, diagnoses, all);
       if (symptom) printer.printHeading(['In general:']);
       printer.printTable(
         fields.map(({ name, value, text }) => ({

@@ -25,11 +25,11 @@ import { type StaleLeader, staleLeaders } from '../../../views/status/staleLeade
 import { linkWarnings, unreachableLeader } from '../cluster/broker';
 import { type Causes, causesOf, copiedOutsideIsr } from '../diagnosis/causes';
 import { type Diagnosis, diagnose } from '../diagnosis/diagnosis';
-import { unknownReplicaNotes } from '../diagnosis/goneBrokers';
 import { type Horizon, horizonOf } from '../diagnosis/horizon';
 import { pendingNotes } from '../diagnosis/pendingNotes';
-import { keyedWrites, killedCandidates, partitionSymptom } from '../diagnosis/symptoms';
+import { keyedWrites, partitionSymptom } from '../diagnosis/symptoms';
 import { type Words, withTrials } from '../diagnosis/trials';
+import type { ExplainOptions } from '../options';
 import { completeReplicas } from '../repairs/recordsAtRisk';
 import { needsNoCommand, waitForLeader } from '../repairs/solutions';
 import type { NewLeader, NextLeader } from './newLeader';
@@ -132,7 +132,7 @@ export interface PartitionAnswer extends Causes {
   readonly next?: NextLeader | null;
   /** The repairs of `diagnoses` that give an offline partition a leader again. */
   readonly waysOut?: readonly WayOut[];
-  /** The proved causes and the tested repairs of its worst symptom, and of its reassignment. */
+  /** The obstacles and the tested repairs of its worst symptom, and of its reassignment. */
   readonly diagnoses: readonly Diagnosis[];
   /** Set if the cluster is a copy of a real one. */
   readonly copy?: Knowledge;
@@ -147,19 +147,27 @@ export async function explainPartition(
   context: CliContext,
   name: TopicPartition,
   translate: Translator,
+  { format, all }: Pick<ExplainOptions, 'format' | 'all'>,
 ): Promise<PartitionAnswer> {
-  const diagnoses = await diagnose(context, (view) => {
-    const partitions = [existingPartition(view, name)];
-    const [worst] = partitionSymptom(view, partitions, ['deletion', 'no-leader', 'no-writes', 'small-isr']);
-    // An offline partition needs a leader first.
-    const canMove = worst?.kind !== 'deletion' && worst?.kind !== 'no-leader';
-    return [...(worst ? [worst] : []), ...(canMove ? partitionSymptom(view, partitions, ['waiting-move']) : [])];
-  });
+  const diagnoses = await diagnose(
+    context,
+    (view) => {
+      const partitions = [existingPartition(view, name)];
+      const [worst] = partitionSymptom(view, partitions, ['deletion', 'no-leader', 'no-writes', 'small-isr']);
+      // An offline partition needs a leader first.
+      const canMove = worst?.kind !== 'deletion' && worst?.kind !== 'no-leader';
+      return [...(worst ? [worst] : []), ...(canMove ? partitionSymptom(view, partitions, ['waiting-move']) : [])];
+    },
+    { format },
+  );
   const { answer, canTry } = context
     .open()
     .read((view) => ({ answer: inspectPartition(view, name, translate, diagnoses), canTry: allowsTrials(view) }));
-  const { partition, preferred, writes } = answer;
-  const mayWritesFail = ['refused', 'succeeds-later', 'fails-later', 'may-time-out'].includes(writes.outcome);
+  const { partition, writes } = answer;
+  // The page gets the forecast for the preferred leader from `displacedLeaders`.
+  const preferred = format === 'json' ? answer.preferred : undefined;
+  const mayWritesFail =
+    (format === 'json' || all) && ['refused', 'succeeds-later', 'fails-later', 'may-time-out'].includes(writes.outcome);
   if (!canTry || !(preferred || mayWritesFail)) return answer;
   return withTrials(context, async (runTrial) => {
     let result = answer;
@@ -252,13 +260,7 @@ function inspectPartition(
     ...(stale.length > 0 && { staleLeaders: stale }),
     linkWarnings: isOffline ? [] : [...linkWarnings(view, leader, replicas)],
     unreachable: unreachableLeader(view, leader, replicas),
-    notes: [
-      ...unknownReplicaNotes(view, partition),
-      ...killedCandidates(view, partition),
-      ...keyedWrites(view, partition),
-      ...partitionNotes(view, partition),
-      ...pendingNotes(view, diagnoses),
-    ],
+    notes: [...keyedWrites(view, partition), ...partitionNotes(view, partition), ...pendingNotes(view, diagnoses)],
     writes: writeStatus(view, partition, isOffline),
     retention: retentionOf(view, partition),
     effects: [...metadataOutage(view), ...coordinatorEffects(view, [partition])],

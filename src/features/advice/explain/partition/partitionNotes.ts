@@ -36,10 +36,10 @@ export function lossNotes(view: StoredCluster, partitions: readonly Partition[])
   if (!topic || view.ledger.lostCounts((name) => name === topic.name).size === 0) return [];
   const numbers = new Set(partitions.map(({ partition }) => partition));
   const losses = new Map<number, { readonly name: string; readonly lostBy: LossEvent; readonly count: number }>();
-  for (const { partition, lostBy } of view.ledger.notableFates(topic)) {
+  for (const { partition, lostBy, count } of view.ledger.fateRuns(topic)) {
     if (!lostBy || !numbers.has(partition.partition)) continue;
     const key = lostBy.record * view.partitionCount(topic) + partition.partition;
-    losses.set(key, { name: partitionText(partition), lostBy, count: (losses.get(key)?.count ?? 0) + 1 });
+    losses.set(key, { name: partitionText(partition), lostBy, count: (losses.get(key)?.count ?? 0) + count });
   }
   return [...losses.values()].map(({ name, lostBy, count }) => [
     '{0} has lost {1} after an acknowledgement: {2}.',

@@ -73,7 +73,7 @@ function timestampText(timestampMs: Timestamp): Phrase {
 }
 
 function lastDeletion(view: StoredCluster, partition: Partition, { startOffset }: ReplicaLog): Retention {
-  let sentences: readonly Phrase[] = [['The log starts at offset {0}.', startOffset]];
+  let sentences: readonly Phrase[] = [];
   for (const { record, timeMs, cause } of [...view.past.recordsOfTopic(partition.topic, partition.partition)]) {
     if (record.type !== 'ReplicaLogsRecord' || record.topicId !== partition.topicId) continue;
     if (record.deletion?.endOffset !== startOffset) continue;

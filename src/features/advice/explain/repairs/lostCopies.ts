@@ -1,17 +1,17 @@
-import { partitionText } from '../../../../base/protocol/topicPartition';
+import { parsePartitionName } from '../../../../base/protocol/topicPartition';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { RecordSet } from './recordSet';
 
-/** For each partition's name, whether some disk still has each lost record. A record's key is "epoch:offset". */
-export type LostCopies = ReadonlyMap<string, ReadonlyMap<string, boolean>>;
+/** For each partition's name, the lost records that some disk still has, and those that none has. */
+export type LostCopies = ReadonlyMap<string, Record<'held' | 'gone', RecordSet>>;
 
 /** @param names the partitions that have lost records */
 export function lostCopiesIn(view: StoredCluster, names: Iterable<string>): LostCopies {
-  const copies = new Map(Array.from(names, (name) => [name, new Map<string, boolean>()]));
-  const topicNames = new Set(Array.from(copies.keys(), (name) => name.slice(0, name.lastIndexOf('-'))));
-  for (const name of topicNames) {
-    for (const { partition, batch, record, fate, heldBy } of view.ledger.notableFates(view.topic(name)!)) {
-      if (fate === 'lost')
-        copies.get(partitionText(partition))?.set(`${batch.leaderEpoch}:${record.offset}`, heldBy.length > 0);
+  const copies = new Map(Array.from(names, (name) => [name, { held: new RecordSet(), gone: new RecordSet() }]));
+  for (const [name, { held, gone }] of copies) {
+    const { topic, partition } = parsePartitionName(name)!;
+    for (const run of view.ledger.fateRuns(view.topic(topic)!, partition)) {
+      if (run.fate === 'lost') (run.heldBy.length > 0 ? held : gone).add(run);
     }
   }
   return copies;
@@ -20,10 +20,9 @@ export function lostCopiesIn(view: StoredCluster, names: Iterable<string>): Lost
 /** For each partition's name, the number of lost records that a disk has in all of `before`, and none in `after`. */
 export function deletedCopies(before: readonly LostCopies[], after: LostCopies): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
-  for (const [name, records] of after) {
-    for (const [key, isHeld] of records) {
-      if (!isHeld && before.every((each) => each.get(name)?.get(key))) counts.set(name, (counts.get(name) ?? 0) + 1);
-    }
+  for (const [name, { gone }] of after) {
+    const { size } = before.reduce((left, each) => left.intersection(each.get(name)?.held ?? new RecordSet()), gone);
+    if (size > 0) counts.set(name, size);
   }
   return counts;
 }

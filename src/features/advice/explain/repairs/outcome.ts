@@ -4,15 +4,14 @@ import { addedLosses } from '../../../../sim/model/lossesByEpoch';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { faultList, lastingFaults } from '../../../common/command/cluster/lastingFaults';
-import { comeToRest } from '../../../common/command/cluster/waitOnCopy';
-import type { RunTrial } from '../diagnosis/trials';
+import { comeToRest, isBusy } from '../../../common/command/cluster/waitOnCopy';
+import type { RunTrial, TrialChange, TrialStep } from '../diagnosis/trials';
 import {
   asTrouble,
   firstNames,
   isOutage,
   rankOf,
   type Trouble,
-  type TroubleKind,
   troubleCounts,
   troubledPartitions,
   troubleList,
@@ -34,6 +33,8 @@ export interface Outcome {
   readonly remaining: readonly Trouble[];
   /** The lasting troubles that the repair has caused. `remaining` does not list them. */
   readonly worse: readonly Trouble[];
+  /** The outages that the repair causes between its commands. */
+  readonly meanwhile?: readonly Trouble[];
   readonly lessProtected: readonly string[];
   /** Those that are still active, such as "slow-follower 3". */
   readonly faults: readonly string[];
@@ -55,10 +56,14 @@ function recordCount(counts: Iterable<readonly [string, number]>, except?: Topic
   return records > 0 ? { records, partitions: counted.map(([name]) => name) } : undefined;
 }
 
-type Troubles = ReadonlyMap<string, TroubleKind>;
+type Troubles = ReadonlyMap<string, Trouble>;
 
 function troublesIn(view: StoredCluster): Troubles {
-  return new Map(troubledPartitions(view).map((each) => [asTrouble(each).partition, each.kind]));
+  return new Map(
+    troubledPartitions(view)
+      .map(asTrouble)
+      .map((each) => [each.partition, each]),
+  );
 }
 
 export interface Condition {
@@ -93,15 +98,47 @@ export function aftermathOf(copy: ClusterSession, soonMs = copy.view.nowMs + lon
   return { ...copy.read(conditionOf), troublesSoon };
 }
 
+/** The condition of a copy after a fix has ended its symptom. */
+export interface AfterFix extends Aftermath {
+  /** How long the symptom has lasted after the last command, ms. */
+  readonly waitMs: number;
+  /** The troubles after each command that has stopped a node. */
+  readonly onTheWay: readonly Trouble[];
+}
+
+/** Runs the steps of a fix on a copy. Undefined if a step fails, or if `inspect` finds that the symptom stays. */
+export async function tryFix<Result extends object>(
+  runTrial: RunTrial,
+  steps: readonly TrialStep[],
+  inspect: (copy: ClusterSession) => Result | undefined,
+): Promise<(Result & Pick<AfterFix, 'onTheWay'>) | undefined> {
+  const onTheWay: Trouble[] = [];
+  const noteTroubles: TrialChange = (copy) => {
+    for (const trouble of copy.read(troublesIn).values()) onTheWay.push(trouble);
+  };
+  const stopsNode = (step: TrialStep): boolean => typeof step !== 'function' && step[2] === 'stop';
+  const result = await runTrial(
+    steps.flatMap((step) => (stopsNode(step) ? [step, noteTroubles] : [step])),
+    inspect,
+  );
+  return result && { ...result, onTheWay };
+}
+
+interface AfterWaiting extends Aftermath {
+  /** Nothing happens without a command, so no symptom needs a trial of its own end. */
+  readonly isStill: boolean;
+}
+
 export interface Judgement {
   readonly isSafe: boolean;
   readonly price: Price;
   readonly outcome: Outcome;
+  readonly waitMs: number;
 }
 
 /** Compares copies with the cluster as it is now. */
 export class Baseline {
-  private withoutCommand: Promise<Condition | undefined> | undefined;
+  private withoutCommand: Promise<AfterWaiting | undefined> | undefined;
 
   constructor(
     private readonly runTrial: RunTrial,
@@ -118,10 +155,11 @@ export class Baseline {
    * The price of a repair is what waiting alone does not cost. But it is safe only if nothing at all is lost.
    * @param except a partition whose lost records the caller names itself
    */
-  async judge(after: Aftermath, except?: TopicPartition): Promise<Judgement> {
+  async judge(after: AfterFix, except?: TopicPartition): Promise<Judgement> {
     const { now } = this;
     const isHarmless = isFree(priceOf(now.damage, after.damage, except));
-    const isAnyWorse = [...after.troubles].some(([name, kind]) => rankOf(kind) < rankOf(now.troubles.get(name)));
+    const isWorseThanNow = ({ partition, kind }: Trouble) => rankOf(kind) < rankOf(now.troubles.get(partition)?.kind);
+    const isAnyWorse = [...after.troubles.values()].some(isWorseThanNow);
     const needsComparison = isAnyWorse || !isHarmless || deletedCopies([now.lostCopies], after.lostCopies).size > 0;
     const waited = (needsComparison && (await this.afterWaiting())) || now;
     const unavoidable = unavoidableDamage(now.damage, waited.damage);
@@ -133,26 +171,42 @@ export class Baseline {
       except,
     );
     const copies = recordCount(deletedCopies([now.lostCopies, waited.lostCopies], after.lostCopies), except);
+    const lasting = this.outcomeOf(after, waited.troubles);
+    const worseNames = new Set(lasting.worse.map(({ partition }) => partition));
+    const passing = after.onTheWay.filter(
+      (each) => isOutage(each.kind) && isWorseThanNow(each) && !worseNames.has(each.partition),
+    );
+    // A partition that fails already is no worse off for its applications.
+    const isWorking = ({ partition }: Trouble) => !isOutage(now.troubles.get(partition)?.kind ?? '');
+    const meanwhile = [...new Map(passing.filter(isWorking).map((each) => [each.partition, each])).values()];
     const outcome: Outcome = {
-      ...this.outcomeOf(after, waited.troubles),
+      ...lasting,
+      ...(meanwhile.length > 0 && { meanwhile }),
       ...(lostByWaiting && { lostByWaiting }),
       ...(copies && { deletedCopies: copies }),
     };
     const isSafe = isHarmless && outcome.worse.length + outcome.lessProtected.length === 0;
-    return { isSafe, price: priceOf(unavoidable, after.damage, except), outcome };
+    return { isSafe, price: priceOf(unavoidable, after.damage, except), outcome, waitMs: after.waitMs };
   }
 
-  private afterWaiting(): Promise<Condition | undefined> {
-    this.withoutCommand ??= this.runTrial([], (copy) => aftermathOf(copy));
+  /** The cluster at rest without any command. */
+  afterWaiting(): Promise<AfterWaiting | undefined> {
+    this.withoutCommand ??= this.runTrial([], (copy) => {
+      const firstOffset = copy.view.past.nextOffset();
+      comeToRest(copy);
+      const isStill = copy.view.past.nextOffset() === firstOffset && !isBusy(copy.view);
+      const condition = isStill ? this.now : copy.read(conditionOf);
+      return { ...condition, troublesSoon: condition.troubles, isStill };
+    });
     return this.withoutCommand;
   }
 
   private outcomeOf({ troubles, troublesSoon, safeguards, faults }: Aftermath, unavoidable: Troubles): Outcome {
     const ended = [...this.now.troubles.keys()].filter((name) => !troubles.has(name));
     const later = ended.filter((name) => troublesSoon.has(name));
-    const lasting = Array.from(troubles, ([partition, kind]): Trouble => ({ partition, kind }));
+    const lasting = [...troubles.values()];
     const isWorse = ({ partition, kind }: Trouble): boolean =>
-      [this.now.troubles, unavoidable].every((other) => rankOf(kind) < rankOf(other.get(partition)));
+      [this.now.troubles, unavoidable].every((other) => rankOf(kind) < rankOf(other.get(partition)?.kind));
     return {
       recovered: ended.length - later.length,
       later,
@@ -189,9 +243,19 @@ export function* repairLossTexts({ lostByWaiting, deletedCopies: copies }: Outco
   }
 }
 
+/** What a fix does to partitions that work now. */
+export function* harmTexts({ meanwhile, worse }: Outcome): Iterable<Phrase> {
+  if (meanwhile) yield ['Meanwhile: {0}.', troubleList(meanwhile)];
+  if (worse.length > 0) yield ['Worse than before: {0}.', troubleList(worse)];
+}
+
+export function* protectionTexts({ lessProtected: names }: Outcome): Iterable<Phrase> {
+  if (names.length > 0)
+    yield ['Less protected than before: {0} ({1}).', countPhrase(names.length, 'partition'), firstNames(names)];
+}
+
 /** Empty if only the symptom's own partition had a trouble, and all is well. */
-export function outcomeTexts(outcome: Outcome): readonly Phrase[] {
-  const { recovered, later, remaining, worse, lessProtected, faults } = outcome;
+export function outcomeTexts({ recovered, later, remaining, worse, faults }: Outcome): readonly Phrase[] {
   const slow: Phrase = ['{0} recovering only later ({1})', countPhrase(later.length, 'partition'), firstNames(later)];
   const left = [...troubleCounts(remaining), ...(later.length > 0 ? [slow] : [])];
   const mended: Phrase[] = recovered > 0 ? [['{0} recovered', countPhrase(recovered, 'partition')]] : [];
@@ -199,13 +263,6 @@ export function outcomeTexts(outcome: Outcome): readonly Phrase[] {
   if (left.length > 0) texts.push(['Afterwards: {0}.', joinPhrases([...mended, ...left])!]);
   else if (recovered > 1 && worse.length === 0)
     texts.push(['Afterwards: {0} partitions recovered, and none with a problem.', recovered]);
-  if (worse.length > 0) texts.push(['Worse than before: {0}.', troubleList(worse)]);
-  if (lessProtected.length > 0)
-    texts.push([
-      'Less protected than before: {0} ({1}).',
-      countPhrase(lessProtected.length, 'partition'),
-      firstNames(lessProtected),
-    ]);
   if (faults.length > 0) texts.push(['Faults that remain: {0}.', faultList(faults)]);
   return texts;
 }

@@ -6,7 +6,7 @@ import type { Outcome } from './outcome';
 
 /** A way to end a symptom. `--format json` prints these fields. */
 export interface Repair {
-  /** `restore` and `earlier-id` remove the causes. */
+  /** `restore` and `earlier-id` remove the obstacles. */
   readonly kind:
     | 'restore'
     | 'unclean-election'
@@ -23,12 +23,14 @@ export interface Repair {
   readonly commands: readonly Words[];
   /** The content of plan.json, which a command reads. */
   readonly plan?: string;
-  /** It loses no record, leaves no partition worse off, and weakens no protection. */
+  /** It loses no record, leaves no partition worse off in the end, and weakens no protection. */
   readonly isSafe: boolean;
   /** What it has cost on a copy, without the records that `newLeader` names. */
   readonly price?: Price | undefined;
   /** The whole cluster after it, on that copy. */
   readonly outcome?: Outcome;
+  /** How long the symptom lasts after the last command, ms. */
+  readonly waitMs?: number;
   /** Set if it gives a partition a leader again. */
   readonly newLeader?: NewLeader;
 }

@@ -1,5 +1,6 @@
 import { hasActiveLeader } from '../../../../sim/log/replication';
 import { type ClusterNode, noLeader, type Partition } from '../../../../sim/model/cluster';
+import { uncleanElectionEnabled } from '../../../../sim/model/effectiveConfig';
 import { findPartition } from '../../../../sim/model/findPartition';
 import { knowledgeOf } from '../../../../sim/model/knowledge';
 import { isConsideredAlive, isDownWithSession, isHeartbeating, servingBrokerIds } from '../../../../sim/model/liveness';
@@ -11,10 +12,10 @@ import { causeOfLastElection } from '../../../common/checks/reasons';
 import { waitOnCopy } from '../../../common/command/cluster/waitOnCopy';
 import { suggestedAddress } from '../../../common/command/hints/suggestedServer';
 import type { RunTrial, Words } from '../diagnosis/trials';
-import { acknowledgedLosses, lossCount, type NewLeader, type NextLeader } from '../partition/newLeader';
+import { lossCount, type NewLeader, type NextLeader, noLostRecords } from '../partition/newLeader';
 import { addressForElection, electionCommand, leaderCandidates, longWaitMs } from '../partition/nextLeader';
 import { withoutIdleSteps } from './idleSteps';
-import { aftermathOf, type Baseline, outageCount } from './outcome';
+import { aftermathOf, type Baseline, outageCount, tryFix } from './outcome';
 import { replicaReplacement } from './reassignmentPlans';
 import { lostSince, type RecordsBefore, risksOf } from './recordsAtRisk';
 import type { Repair } from './repair';
@@ -22,7 +23,7 @@ import { commandsOf } from './repairSteps';
 import { brokerRepair, commandsThatStart, downVoters, faultClearing, settleCommand, stepsWithPlan } from './repairs';
 
 /** A repair that gives a partition a leader again. */
-type Solution = Repair & { readonly newLeader: NewLeader };
+type Solution = Repair & { readonly newLeader: NewLeader; readonly waitMs: number };
 
 /** Everything that can be tried for a partition without a leader. Each attempt is a list of commands. */
 export interface SolutionPlan {
@@ -53,7 +54,7 @@ const maxTrials = 16;
 const lastingMs = 60_000;
 
 /** Collects what can be tried for a partition without a leader. */
-export function planSolutions(view: StoredCluster, partition: Partition): SolutionPlan {
+export function planSolutions(view: StoredCluster, partition: Partition, maxListedRecords: number): SolutionPlan {
   const replicas = partition.replicas.flatMap((id) => view.node(id) ?? []);
   const running = replicas.filter(({ id, process }) => process === 'running' && !view.isOffline(partition, id));
   const eligible = leaderCandidates(partition);
@@ -87,10 +88,18 @@ export function planSolutions(view: StoredCluster, partition: Partition): Soluti
     const mustWait = isRefused || replicas.some((other) => other.id !== id && isDownWithSession(other));
     return [...(mustWait ? [settleCommand] : []), electionCommand(address, partition, 'UNCLEAN')];
   };
-  const { records, lacks, hasEarlierLoss } = risksOf(view, partition);
+  const { records, lacks, hasEarlierLoss } = risksOf(view, partition, maxListedRecords);
   const serving = running.find(({ id }) => servingBrokerIds(view).has(id));
+  const electable = [...eligible, ...partition.lastKnownElr];
+  const waitsForEligible =
+    view.controller.isAvailable(view) &&
+    !uncleanElectionEnabled(view, partition.topic) &&
+    electable.length > 0 &&
+    electable.every((id) => missing.includes(id));
+  const canHelp = (parts: readonly Part[]) => !waitsForEligible || electable.some((id) => parts.includes(id));
   return {
     returns: subsetsOf([...missing, ...faults])
+      .filter(canHelp)
       .slice(0, maxTrials * (faults.length + 1))
       .map((parts) => ({ parts, commands: restore(parts) })),
     election: serving && [...restore(votingReplicas), ...electVia(serving.id)],
@@ -147,7 +156,7 @@ export function waitForLeader(
     });
     if (session.advanceUntil(isLeaderless, lastingMs)) continue;
     // At the election, a follower in the ISR may still have records that the leader lacks. It truncates them now.
-    return { ...elected, lost: before ? session.read((view) => lostSince(view, name, before)) : [] };
+    return { ...elected, ...(before ? session.read((view) => lostSince(view, name, before)) : noLostRecords) };
   }
   return undefined;
 }
@@ -157,7 +166,7 @@ const keepsSession = (broker: ClusterNode): boolean => isConsideredAlive(broker)
 
 /** Whether the controller replaces a leader that does not answer, and loses no record by that. */
 export function needsNoCommand(leader: number, next: NextLeader | null): boolean {
-  return leader !== noLeader && next?.lost.length === 0;
+  return leader !== noLeader && next?.lostCount === 0;
 }
 
 /**
@@ -190,48 +199,47 @@ export async function leaderRepairs(
       elected && { ...elected, waitMs: elected.atMs - typedAtMs, after: aftermathOf(copy, elected.atMs + longWaitMs) }
     );
   };
-  /** How long the leader takes after a solution's last command, ms. */
-  const waits = new Map<Solution, number>();
   const attempt = async (
     kind: Repair['kind'],
     commands: readonly Words[],
     plan?: string,
   ): Promise<Solution | undefined> => {
     const steps = { commands, ...(plan && { plan }) };
-    const elected = commands.length > 0 && (await runTrial(stepsWithPlan(steps), inspect));
+    const elected = commands.length > 0 && (await tryFix(runTrial, stepsWithPlan(steps), inspect));
     if (!elected) return undefined;
-    const { leader, lost, atMs, waitMs, after } = elected;
+    const { leader, lost, lostCount, acknowledgedCount, atMs, waitMs, after, onTheWay } = elected;
     const isSooner =
-      next && (partition.leader === noLeader || isLongWait) && atMs < next.atMs && lost.length === next.lost.length;
-    if (next && !isSooner && lost.length >= next.lost.length) return undefined;
+      next && (partition.leader === noLeader || isLongWait) && atMs < next.atMs && lostCount === next.lostCount;
+    if (next && !isSooner && lostCount >= next.lostCount) return undefined;
     const newLeader: NewLeader = {
       leader,
       lost,
+      lostCount,
+      acknowledgedCount,
       ...(completeInOriginal?.includes(leader) === false && { mayLoseRealRecords: true }),
       ...(hasEarlierLoss && { hasEarlierLoss }),
       ...(completeInOriginal && { isInCopy: true }),
     };
-    const judgement = await baseline.judge(after, partition);
+    const judgement = await baseline.judge({ ...after, waitMs, onTheWay }, partition);
     const solution = {
       kind,
       ...steps,
       ...judgement,
-      isSafe: judgement.isSafe && lost.length === 0 && !completeInOriginal,
+      isSafe: judgement.isSafe && lostCount === 0 && !completeInOriginal,
       newLeader,
     };
-    waits.set(solution, waitMs);
     return solution;
   };
   const shortened = (whole: Solution): Promise<Solution> =>
     withoutIdleSteps(whole, async (commands, best) => {
       const shorter = await attempt(commands.some(isElection) ? 'unclean-election' : 'restore', commands);
-      const doesAsMuch = shorter && resultOf(shorter) === resultOf(best) && waits.get(shorter)! <= waits.get(best)!;
+      const doesAsMuch = shorter && resultOf(shorter) === resultOf(best) && shorter.waitMs <= best.waitMs;
       return doesAsMuch ? shorter : undefined;
     });
   /** The brokers that were stopped for an election return, if the leader is there and no record depends on them. */
   const withRivalsBack = async (solution: Solution): Promise<Solution> => {
     const [[, noun, verb, ...ids] = []] = solution.commands;
-    if (noun !== 'broker' || verb !== 'stop' || lossOf(solution) > 0 || waits.get(solution)! > 0) return solution;
+    if (noun !== 'broker' || verb !== 'stop' || lossOf(solution) > 0 || solution.waitMs > 0) return solution;
     const longer = await attempt(solution.kind, [...solution.commands, ['kafka-lab', 'broker', 'start', ...ids]]);
     return longer && recordsOf(longer) === recordsOf(solution) ? longer : solution;
   };
@@ -258,12 +266,12 @@ export async function leaderRepairs(
     found.push(await shortened(elected));
   // After a lost disk or a power failure, a replica outside the ISR can have more records than the next leader.
   const leastLoss = Math.min(
-    ...[...found.map(({ newLeader }) => newLeader), ...(next ? [next] : [])].map(acknowledgedLosses),
+    ...[...found.map(({ newLeader }) => newLeader), ...(next ? [next] : [])].map((each) => each.acknowledgedCount),
   );
   for (const { attempts } of forcedElections.filter(({ lacks }) => lacks < leastLoss)) {
     for (const commands of attempts) {
       const solution = await attempt('unclean-election', commands);
-      if (!solution || acknowledgedLosses(solution.newLeader) >= leastLoss) continue;
+      if (!solution || solution.newLeader.acknowledgedCount >= leastLoss) continue;
       found.push(await withRivalsBack(await shortened(solution)));
       break;
     }

@@ -6,61 +6,92 @@ import type { Words } from '../diagnosis/trials';
 import { longWaitMs } from '../partition/nextLeader';
 import type { Damage } from './damage';
 import { withoutIdleSteps } from './idleSteps';
-import type { Aftermath } from './outcome';
+import type { AfterFix } from './outcome';
 import type { Repair } from './repair';
-import { commandsOf } from './repairSteps';
+import { commandsOf, trialStepsOf } from './repairSteps';
 import { stepsWithPlan } from './repairs';
 
 /** The repairs that end the symptom on a copy. */
-export async function testedRepairs(
-  trials: SymptomTrials,
-  known: SymptomCase,
-  causes: readonly Suspect[],
-): Promise<readonly Repair[]> {
-  const removal = await testRemoval(trials, known, causes);
-  const repairs = removal ? [removal] : [];
-  // If the commands remove only some of the causes, another repair needs them too.
-  const preparation = removal ? [] : removingCommands(causes);
+export async function testedRepairs(trials: SymptomTrials, known: SymptomCase): Promise<readonly Repair[]> {
+  const repairs = [...(await removals(trials, known))];
+  // If the commands remove only some of the obstacles, another repair needs them too.
+  const preparation = repairs.length > 0 ? [] : removingCommands(known, known.causes);
   for (const candidate of known.otherRepairs) {
-    const repair = await testOther(trials, candidate, preparation);
+    const repair =
+      (await testOther(trials, candidate, preparation)) ??
+      (preparation.length > 0 ? await testOther(trials, candidate, []) : undefined);
     if (repair) repairs.push(repair);
   }
   return repairs;
 }
 
-/** The repairs for a symptom that ends by itself at `endsAtMs`. Saving time is worth no risk and no further replica. */
+/** The repairs for a symptom that ends by itself at `endsAtMs`. Saving time is worth no risk, outage or new replica. */
 export async function fasterRepairs(
   trials: SymptomTrials,
   known: SymptomCase,
-  causes: readonly Suspect[],
   endsAtMs: number,
 ): Promise<readonly Repair[]> {
   if (endsAtMs - known.nowMs < longWaitMs) return [];
   const otherRepairs = known.otherRepairs.filter(({ isSafe, kind }) => isSafe && kind !== 'more-replicas');
-  const repairs = await testedRepairs(trials.before(endsAtMs), { ...known, otherRepairs }, causes);
-  return repairs.filter(({ isSafe }) => isSafe);
+  const repairs = await testedRepairs(trials.before(endsAtMs), { ...known, otherRepairs });
+  return repairs.filter(({ isSafe, outcome }) => isSafe && !outcome?.meanwhile);
 }
 
-function removingCommands(causes: readonly Suspect[]): readonly Words[] {
-  return commandsOf(causes.flatMap(({ commands = [] }) => commands));
+/** In the order in which they can be removed. */
+function inOrder({ suspects }: SymptomCase, removed: readonly Suspect[]): readonly Suspect[] {
+  return suspects.filter((each) => removed.includes(each));
+}
+
+function removingCommands(known: SymptomCase, removed: readonly Suspect[]): readonly Words[] {
+  return commandsOf(inOrder(known, removed).flatMap(({ commands = [] }) => commands));
+}
+
+/** With more obstacles, a trial without each one takes too long. */
+const maxOmitted = 6;
+
+/**
+ * Removes what is in the way now. If that is slow or does not last, it also removes what would be in the way next, such
+ * as a throttle. If an obstacle cannot be removed, as when a broker fails to start, the others may be enough. They
+ * are also tried alone if the whole removal loses records.
+ */
+async function removals(trials: SymptomTrials, known: SymptomCase): Promise<readonly Repair[]> {
+  const isRemovable = ({ commands, advice }: Suspect): boolean => commands !== undefined || advice !== undefined;
+  const [causes, all] = [known.causes.filter(isRemovable), known.suspects.filter(isRemovable)];
+  if (causes.length === 0) return [];
+  let whole = await testRemoval(trials, known, causes);
+  const waitMs = whole?.waitMs ?? Infinity;
+  const wider = waitMs >= longWaitMs && all.length > causes.length && (await testRemoval(trials, known, all));
+  if (wider && waitMs - wider.waitMs! >= longWaitMs) whole = wider;
+  const found = whole ? [whole] : [];
+  const lossOf = (repair: Repair | undefined): number => (repair ? repair.price!.lostRecords : Infinity);
+  for (const omitted of lossOf(whole) > 0 && causes.length <= maxOmitted ? causes : []) {
+    const partial = await testRemoval(
+      trials,
+      known,
+      causes.filter((each) => each !== omitted),
+    );
+    if (partial && lossOf(partial) < lossOf(whole)) return [partial, ...found];
+  }
+  return found;
 }
 
 async function testRemoval(
   trials: SymptomTrials,
   known: SymptomCase,
-  causes: readonly Suspect[],
+  removed: readonly Suspect[],
 ): Promise<Repair | undefined> {
-  const commands = removingCommands(causes);
-  const text = joinPhrases(causes.map(({ advice }) => advice).filter((advice) => advice !== undefined));
+  const commands = removingCommands(known, removed);
+  const text = joinPhrases(removed.map(({ advice }) => advice).filter((advice) => advice !== undefined));
   if (text) {
-    const after = await trials.aftermath(trials.stepsThatRemove(causes));
+    const steps = trialStepsOf(inOrder(known, removed).flatMap((each) => each.removal ?? each.commands!));
+    const after = await trials.aftermath(steps);
     return after && { kind: 'earlier-id', text, commands, ...(await judged(trials, after)) };
   }
   // Another leader may keep more records, so `leaderRepairs` compares the candidates instead.
   if (known.leadership === 'leaderless' && known.symptom.kind !== 'deletion') return undefined;
   const after = commands.length > 0 ? await trials.aftermath(commands) : undefined;
   if (!after) return undefined;
-  const changesAddress = causes.some(({ kind }) => kind === 'wrong-address');
+  const changesAddress = removed.some(({ kind }) => kind === 'wrong-address');
   if (changesAddress && locksOthersOut(after.damage, trials.baseline.now.damage)) return undefined;
   return shortened(trials, { kind: 'restore', commands, ...(await judged(trials, after)) });
 }
@@ -81,10 +112,13 @@ async function testOther(
 function shortened(trials: SymptomTrials, whole: Repair): Promise<Repair> {
   // Without an outcome, a step may mend what no trial compares.
   if (!trials.letsTimePass) return Promise.resolve(whole);
-  const resultOf = ({ price, outcome }: Pick<Repair, 'price' | 'outcome'>): string => JSON.stringify([price, outcome]);
+  const resultOf = ({ price, outcome }: Pick<Repair, 'price' | 'outcome'>): string =>
+    JSON.stringify([price, { ...outcome, faults: undefined }]);
   return withoutIdleSteps(whole, async (commands, best) => {
     const after = await trials.aftermath(stepsWithPlan({ ...best, commands }));
-    return after && resultOf(await judged(trials, after)) === resultOf(best) ? { ...best, commands } : undefined;
+    const shorter = after && { ...best, commands, ...(await judged(trials, after)), isSafe: best.isSafe };
+    const doesAsMuch = shorter && resultOf(shorter) === resultOf(best) && after.waitMs - best.waitMs! < longWaitMs;
+    return doesAsMuch ? shorter : undefined;
   });
 }
 
@@ -95,7 +129,10 @@ function locksOthersOut(after: Damage, before: Damage): boolean {
   );
 }
 
-async function judged(trials: SymptomTrials, after: Aftermath): Promise<Pick<Repair, 'isSafe' | 'price' | 'outcome'>> {
+async function judged(
+  trials: SymptomTrials,
+  after: AfterFix,
+): Promise<Pick<Repair, 'isSafe' | 'price' | 'outcome' | 'waitMs'>> {
   const { outcome, ...judgement } = await trials.baseline.judge(after);
   return { ...judgement, ...(trials.letsTimePass && { outcome }) };
 }

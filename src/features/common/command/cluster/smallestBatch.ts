@@ -4,11 +4,16 @@ import type { ProducedBatch } from '../../../../sim/log/append';
 
 /** The batch for a test write. Every topic accepts it, unless its settings refuse all writes. */
 export function smallestBatch(nowMs: number): ProducedBatch {
-  const builder = new BatchBuilder(/* batchSize */ 0);
   // A compacted topic needs a key.
-  builder.add(nowMs, /* key */ new Uint8Array(1), /* value */ null);
+  return batchOf(nowMs, [{ key: new Uint8Array(1), value: null }]);
+}
+
+/** A batch as a producer without idempotence sends it. */
+export function batchOf(nowMs: number, records: readonly Record<'key' | 'value', Uint8Array | null>[]): ProducedBatch {
+  const builder = new BatchBuilder(/* batchSize */ Number.MAX_SAFE_INTEGER);
+  for (const { key, value } of records) builder.add(nowMs, key, value);
   return {
-    recordCount: 1,
+    recordCount: records.length,
     baseTimestampMs: asTimestamp(nowMs),
     maxTimestampMs: asTimestamp(nowMs),
     producerId: -1,

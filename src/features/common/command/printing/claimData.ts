@@ -1,17 +1,7 @@
 import { english, type Phrase } from '../../../../base/text/phrase';
 
 const phraseFields = ['text', 'about'];
-const phraseListFields = [
-  'sentences',
-  'because',
-  'lastsBecause',
-  'returnsBecause',
-  'otherWordings',
-  'notes',
-  'obstacles',
-  'unreachable',
-  'linkWarnings',
-];
+const phraseListFields = ['sentences', 'because', 'lastsBecause', 'notes', 'obstacles', 'unreachable', 'linkWarnings'];
 
 /** Claims for `--format json`: the phrases in the fields above become English sentences, at any depth. */
 export function inEnglish<Value>(value: Value): Value {

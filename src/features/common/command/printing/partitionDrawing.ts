@@ -2,10 +2,13 @@ import { cutLine, displayWidth, padEnd } from '../../../../base/text/columns';
 import type { Paint } from '../../../../base/text/paint';
 import { countPhrase } from '../../../../base/text/phrase';
 import { escapeControls } from '../../../../base/text/visible';
+import { isFetching } from '../../../../sim/log/replication';
 import type { Partition } from '../../../../sim/model/cluster';
 import type { RecordWithFate } from '../../../../sim/model/ledger';
+import { isOpenToClients } from '../../../../sim/model/linkedNodes';
 import { emptyLog, type ReplicaLog } from '../../../../sim/model/log';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import { hangingFollowers } from '../../obstacles/blockedWrites';
 import { drawnRole } from '../cluster/replicaRole';
 import type { Canvas } from './canvas';
 import { recordText } from './recordText';
@@ -19,6 +22,8 @@ const highWatermarkSign = '|';
 export interface DrawingOptions {
   /** How lost records appear: like all others, struck out, or struck out and also in a row of their own. */
   readonly lostRecords: 'plain' | 'struck' | 'listed';
+  /** The default is true. Without them, a row has only the role of its replica. */
+  readonly showsRecords?: boolean;
   /** Adds a first row with the offsets. */
   readonly showsOffsets?: boolean;
 }
@@ -31,9 +36,9 @@ interface Replica {
 }
 
 /**
- * The one drawing of a partition, for the tour, the labs, the report of a change and `replication show`. Each replica
- * has a row with its role and the records on its disk. Records with the same offset stand below each other. If they do
- * not fit, the oldest ones appear as a range of offsets.
+ * The one drawing of a partition, for the tour, the labs, `explain`, the report of a change and `replication show`.
+ * Each replica has a row with its role and the records on its disk. Records with the same offset stand below each
+ * other. If they do not fit, the oldest ones appear as a range of offsets.
  *
  *     broker 1  leader   [paid] | [shipped]
  *     broker 2  in sync  [paid] |
@@ -46,11 +51,11 @@ export function partitionDrawing(
   canvas: Canvas,
 ): readonly string[] {
   const { paint, translate, columns = Number.POSITIVE_INFINITY } = canvas;
-  const logs = view.replicaLogs(partition);
+  const logs = options.showsRecords === false ? new Map<number, ReplicaLog>() : view.replicaLogs(partition);
   const endOffset = Math.max(0, ...partition.replicas.map((id) => logs.get(id)?.endOffset ?? 0));
   // After a truncation, lost records lie beyond the end of every log.
   const range = { partition: partition.partition, from: endOffset - maxRecords, to: endOffset + maxRecords };
-  const records = [...view.ledger.fates(view.topic(partition.topic)!, range)];
+  const records = options.showsRecords === false ? [] : [...view.ledger.fates(view.topic(partition.topic)!, range)];
   const drawCell = (record: RecordWithFate) => cellOf(record, paint, options);
 
   const names = partition.replicas.map((id) => translate(['broker {0}', id]));
@@ -58,7 +63,7 @@ export function partitionDrawing(
   const replicas = partition.replicas.map((id, index): Replica => {
     const held = records.filter(({ heldBy }) => heldBy.includes(id));
     return {
-      head: `${padEnd(names[index]!, nameWidth)}  ${translate(drawnRole(view, partition, id))}`,
+      head: `${padEnd(names[index]!, nameWidth)}  ${paintedRole(view, partition, id, canvas)}`,
       log: logs.get(id) ?? emptyLog(id),
       cells: new Map(held.map((each) => [each.record.offset, drawCell(each)])),
     };
@@ -87,6 +92,19 @@ export function partitionDrawing(
   if (marksHighWatermark(replicas) && offsets.length > 0)
     rows.push(indent + paint.faint(translate(['| is the high watermark. Consumers read only up to it.'])));
   return rows.map((line) => cutLine(line, columns));
+}
+
+/** A replica in sync is green, one at risk is yellow, and one that fails is red. The leader is bold. */
+function paintedRole(view: StoredCluster, partition: Partition, id: number, { paint, translate }: Canvas): string {
+  const role = drawnRole(view, partition, id);
+  const isLeader = id === partition.leader;
+  const runs = isFetching(view, id) && !view.isOffline(partition, id);
+  const isCutOff = runs && isLeader && !isOpenToClients(view, id);
+  const [text, works] = [translate(isCutOff ? ['{0}, {1}', role, ['unreachable']] : role), runs && !isCutOff];
+  const keepsUp = isLeader || (partition.isr.includes(id) && !hangingFollowers(view, partition).includes(id));
+  const colour = keepsUp ? paint.good : paint.warning;
+  const painted = (works ? colour : paint.bad)(text);
+  return isLeader ? paint.heading(painted) : painted;
 }
 
 /** The sign is noise while every record is below the high watermark. */

@@ -19,11 +19,6 @@ export function screenRows(context: CliContext): number {
   return isBesideGuide(context) && !isFreePlay(context.streams) ? Math.max(rows, lessonRows) : rows;
 }
 
-/** Whether the first of so many lines has left the screen when the prompt returns. */
-export function scrollsAway(context: CliContext, lineCount: number): boolean {
-  return lineCount >= screenRows(context);
-}
-
 /** The rows that a view may fill. Infinite unless a terminal reports its size. */
 export function freeRows(context: CliContext): number {
   return context.columns === undefined ? Number.POSITIVE_INFINITY : Math.max(1, screenRows(context) - promptRows);

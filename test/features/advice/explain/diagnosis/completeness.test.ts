@@ -31,8 +31,7 @@ async function cluster(options: string, ...setup: string[]) {
     answer,
     async diagnosis(what = 't-0') {
       const [first] = (await answer(what)).diagnoses;
-      const proved = first.causes.filter(({ isProved }) => isProved);
-      return { ...first, proved: proved.map(({ kind, nodes }) => [kind, ...nodes].join(' ')) };
+      return { ...first, named: first.causes.map(({ kind, nodes }) => [kind, ...nodes].join(' ')) };
     },
     apply({ commands, plan = '' }) {
       folder.write('plan.json', plan);
@@ -51,17 +50,19 @@ describe.each(['', '--profile 2.8-zk'])('init %s', (profile) => {
       fill,
     );
     await lab.run('broker start 3', 'broker stop 2');
-    const { proved, repairs, endsAtMs } = await lab.diagnosis();
+    const { named, repairs, endsAtMs } = await lab.diagnosis();
     expect(endsAtMs).toBeGreaterThan(0);
-    expect(proved).toEqual(['not-running 2', 'throttle']);
+    expect(named).toEqual(['not-running 2', 'throttle']);
     expect(repairs.map(({ kind }) => kind)).toEqual(['restore']);
     await lab.apply(repairs[0]);
     await lab.run('assert "t-0 isr 1,2,3"');
   });
 
-  test('a throttle that awaits a stopped broker is a cause, but the fault of another broker is not', async () => {
+  test('a stopped broker is not blamed on a throttle or another broker, but the fix ends the throttle', async () => {
     const lab = await cluster(profile, create('1:3'), ...throttle, 'broker stop 3', fill, 'fault slow-follower 2');
-    expect((await lab.diagnosis()).proved).toEqual(['not-running 3', 'throttle']);
+    const { named, repairs } = await lab.diagnosis();
+    expect(named).toEqual(['not-running 3']);
+    expect(repairs[0].commands.flat().join(' ')).toMatch(/broker start 3 .*--delete-config .*throttled/);
   });
 
   test('a failed preferred election is traced to the move', async () => {
@@ -69,7 +70,7 @@ describe.each(['', '--profile 2.8-zk'])('init %s', (profile) => {
     lab.folder.write('move.json', '{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[3,1]}]}');
     await lab.run(`kafka-reassign-partitions ${server} --execute --reassignment-json-file move.json --throttle 10000`);
     const line = '--line "for partition: t-0: PreferredLeaderNotAvailableException"';
-    expect(await lab.diagnosis(line)).toMatchObject({ kind: 'waiting-move', proved: ['throttle'] });
+    expect(await lab.diagnosis(line)).toMatchObject({ kind: 'waiting-move', named: ['throttle'] });
   });
 
   test.each([true, false])('displaced leaders with auto.leader.rebalance.enable=%s', async (isOn) => {
@@ -81,7 +82,7 @@ describe.each(['', '--profile 2.8-zk'])('init %s', (profile) => {
       ...restart,
     );
     for (const what of ['', 't'])
-      expect(await lab.run(`explain ${what}`)).toContain(isOn ? 'Without a command, it leads from' : setting);
+      expect(await lab.run(`explain ${what}`)).toContain(isOn ? 'Without a fix: it leads again in' : setting);
     await lab.apply((await lab.answer('t')).displacedLeaders.election);
     const rest = (await lab.answer()).displacedLeaders;
     if (isOn) await lab.run('clock advance 6m');
@@ -111,8 +112,8 @@ describe.each(['2.8-zk', '3.9-zk'])('unknown brokers in %s', (profile) => {
     // The tool times out if the partition gets no leader.
     await lab.folder.run(create(replicas));
     await lab.run(...faults);
-    const { proved, repairs } = await lab.diagnosis();
-    expect(proved).toEqual(causes);
+    const { named, repairs } = await lab.diagnosis();
+    expect(named).toEqual(causes);
     expect(repairs[0]).toMatchObject({ kind: 'replace-replicas', isSafe: true });
     await lab.apply(repairs[0]);
     expect((await lab.answer('t')).problems).toEqual([]);

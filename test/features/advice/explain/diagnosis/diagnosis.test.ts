@@ -24,11 +24,11 @@ function lab() {
     ...folder,
     run,
     init: (options: string, ...lines: string[]) => run(`init --seed 7 ${options}`, ...lines),
-    /** The first diagnosis, with "?" after a cause that is not proved, and "!" after a repair that is not safe. */
+    /** The first diagnosis, with "!" after a repair that is not safe. */
     async diagnosis(what: string) {
       const [{ causes, repairs }] = (await folder.data(`kafka-lab explain ${what}`)).diagnoses;
       return {
-        causes: causes.map(({ kind, nodes, isProved }) => [kind, ...nodes].join(' ') + (isProved ? '' : '?')),
+        causes: causes.map(({ kind, nodes }) => [kind, ...nodes].join(' ')),
         repairs: repairs.map(({ kind, isSafe }) => kind + (isSafe ? '' : '!')),
       };
     },
@@ -45,7 +45,7 @@ test('an offsets topic with one replica is named everywhere, and more replicas r
   const line = '--line "NotEnoughReplicasException: ... for partition __consumer_offsets-0"';
   for (const what of ['g', '__consumer_offsets-0', line])
     expect(await diagnosis(what)).toEqual({ causes: ['few-replicas'], repairs: ['more-replicas', 'lower-min-isr!'] });
-  expect(await run(`explain ${line}`)).toMatch(/In this cluster: .*replication factor is 1.* In general: /);
+  expect(await run(`explain ${line}`)).toMatch(/Why .*replication factor is 1.* In general: /);
   const { partition, diagnoses } = await data('kafka-lab explain __consumer_offsets-0');
   expect(await run(`log ${partition.leader}`)).toMatch(/NotEnoughReplicasException: .* partition __consumer_offsets-0/);
   const [{ plan, commands }] = diagnoses[0].repairs;
@@ -66,7 +66,7 @@ test('a compose file whose groups cannot read has a mistake and an edit', async 
   expect(edits).toMatchObject([1, 2].map(() => ({ name: 'KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR', value: '2' })));
   // The file is written for clients in containers, so its addresses are no suspects.
   await run('docker compose exec b1 kafka-topics.sh --bootstrap-server b1:9092 --create --topic t');
-  expect((await diagnosis('t-0')).causes).toEqual(['few-replicas?']);
+  expect((await diagnosis('t-0')).causes).toEqual(['few-replicas']);
 });
 
 test('a container that returns with another id is the cause, and its address is not', async () => {
@@ -84,7 +84,7 @@ test('a container that returns with another id is the cause, and its address is 
     causes: ['changed-id 1001 1002'],
     repairs: ['earlier-id', 'replace-replicas'],
   });
-  expect(await run('explain t-0')).toContain('No disk has all committed records');
+  expect(await run('explain t-0 --all')).toContain('No disk has all committed records');
   expect(await run('status')).not.toMatch(/wrong address|advertises/);
 });
 
@@ -96,7 +96,7 @@ test('a broker that returns on this computer with another id is stopped, and the
   await succeed('kafka-server-start -daemon new.properties');
   await succeed('kafka-lab settle');
   const [{ causes, repairs }] = (await data('kafka-lab explain t-0')).diagnoses;
-  expect(causes).toMatchObject([{ kind: 'changed-id', nodes: [2, 7], isProved: true }]);
+  expect(causes).toMatchObject([{ kind: 'changed-id', nodes: [2, 7] }]);
   expect(repairs).toEqual([
     {
       kind: 'earlier-id',
@@ -108,6 +108,7 @@ test('a broker that returns on this computer with another id is stopped, and the
         ['kafka-lab', 'broker', 'start', '2'],
       ],
       isSafe: true,
+      waitMs: 0,
     },
     expect.objectContaining({ kind: 'replace-replicas' }),
   ]);
@@ -133,7 +134,7 @@ test('with one of two voters dead, the majority is missing, and no unclean elect
   const { init, run } = lab();
   const status = await init('--brokers 2 --combined', create('2:1'), 'broker kill 2', 'clock advance 45s', 'status');
   expect(status).toContain('Controller: 1 (epoch 1). It runs, but has no majority');
-  expect(await run('explain t-0')).toMatch(/^(?!.*UNCLEAN).*so the quorum has no majority.*broker start 2/);
+  expect(await run('explain t-0')).toMatch(/^(?!.*UNCLEAN).*The quorum has no majority.*broker start 2/);
 });
 
 test('a broker without heartbeats that clients reach is not called silent', async () => {
@@ -212,7 +213,7 @@ test('a group behind the log comes first, and its consumer reads again after the
   await init(oneBroker, create('1 --config retention.ms=60000'), 'produce t a b', `${consume} --from-beginning`);
   const strict = `${consume} --command-property auto.offset.reset=none`;
   expect(await run('clock advance 11m', 'produce t c', strict)).toBe('');
-  expect(await run('explain')).toMatch(/^What fails now: Group g .* A safe fix.* The last command/);
+  expect(await run('explain')).toMatch(/^Group g .* Fix: Move the group/);
   const [{ repairs }] = (await data('kafka-lab explain --line "OffsetOutOfRangeException: {t-0=1}"')).diagnoses;
   expect(await run(...repairs[0].commands.map((words) => words.join(' ')), strict)).toBe('c ');
 });
@@ -243,14 +244,14 @@ test('problems without a diagnosis are named too', async () => {
 
 test('unused groups and a repeated cause are left out', async () => {
   const page = await lab().init('--profile 3.9-zk', create('1:2'), 'broker stop 2', 'explain');
-  expect(page).toContain('lacks replica 2: broker 2 was stopped by kafka-lab broker stop 2. A safe fix');
+  expect(page).toContain('Why Broker 2 has been stopped since 00:00:00. Fix without a loss');
   expect(page).not.toContain('Consumer groups');
 });
 
 test('two symptoms with one cause share their repair', async () => {
   const consumer = 'kafka-console-consumer --bootstrap-server localhost:9092 --topic t --timeout-ms 5000';
   const page = await lab().init('--profile 3.9-zk', create('1:2'), 'broker stop 2', consumer, 'explain');
-  expect(page).toMatch(/Consumer groups cannot read.* lacks replica 2/);
+  expect(page).toMatch(/Consumer groups cannot read.* 1 partition replica out of sync/);
   expect(page.match(/\$ kafka-lab broker start 2/g)).toHaveLength(1);
 });
 
@@ -317,7 +318,7 @@ test('a record that is too large gets the limit of the topic, unless its produce
 });
 
 test('a changed id above a volume is set back in the file, and the records stay', async () => {
-  const { init, run, write, data, diagnosis } = lab();
+  const { init, run, write, data } = lab();
   const writeFile = (id: string) =>
     write(
       'compose.yaml',
@@ -334,7 +335,8 @@ test('a changed id above a volume is set back in the file, and the records stay'
   expect(await run('docker compose up -d', 'explain --line InconsistentBrokerIdException')).toMatch(
     /To keep the records.* change KAFKA_BROKER_ID to 1/,
   );
-  expect((await diagnosis('')).repairs).toEqual([]);
+  const { diagnoses } = await data('kafka-lab explain');
+  expect(diagnoses.find(({ kind }) => kind === 'no-controller').repairs).toEqual([]);
   writeFile((await data('kafka-lab status')).compose.edits[0].value);
   const consume = `kafka-console-consumer ${server} --topic t --partition 0 --from-beginning --max-messages 1`;
   expect(await run('docker compose up -d', consume)).toBe('tea ');

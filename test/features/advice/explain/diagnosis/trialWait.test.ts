@@ -18,8 +18,8 @@ async function afterStart(catchUp: string, rate: number) {
 
 it('waits for a long catch-up, says so, and does not blame an idle throttle', async () => {
   const say = await afterStart('10m', 10_000_000);
-  expect(await say('explain t-0')).toContain('It automatically becomes the leader at');
-  expect(await say('explain')).toContain('Without a command, it leads from');
+  expect(await say('explain t-0 --all')).toContain('Without a fix: it leads again in');
+  expect(await say('explain')).toContain('Without a fix: it ends in 10 min');
   expect(await say('rehearse restart 1 --no-require-safe')).toMatch(
     /In sync again after 10 min: broker 2\. An earlier stop/,
   );
@@ -33,5 +33,5 @@ it('says how far it has looked if a throttled copy outlasts the trial', async ()
   const say = await afterStart('0s', 1);
   const page = await say('explain t-0');
   expect(page).toContain('The trial has not looked further.');
-  expect(page).not.toContain('will not become the leader');
+  expect(page).not.toContain('does not end by itself');
 });

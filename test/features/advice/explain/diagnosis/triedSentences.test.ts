@@ -53,9 +53,9 @@ test('a partition counts as recovered only if it is so at the named time', async
 
 test('a fix is not blamed for the records that waiting loses too', async () => {
   const { run } = await beforeUncleanElection();
-  const page = await run('explain');
-  expect(page).toMatch(/fault clear 3 It does not prevent the loss of 3 records \(metrics-0\)/);
-  expect(page).not.toContain('It loses');
+  const page = await run('explain --all');
+  expect(page).toMatch(/Fix: writes work again .* It does not prevent the loss of 3 records \(metrics-0\)/);
+  expect(page).not.toContain('Fix that loses');
   expect(await run('clock advance 20s', 'ledger metrics --summary')).toContain('3 lost');
 });
 
@@ -94,9 +94,11 @@ test('a move of another topic is named if it blocks the automatic preferred elec
   );
   plan('big', [1, 4]);
   await run(move, 'broker restart 3', 'clock advance 20m');
-  for (const question of ['explain', 'explain orders-0'])
+  for (const question of ['explain --all', 'explain orders-0'])
     expect(await run(question)).toContain('moves no leader back while a reassignment runs, here that of big-0.');
-  expect(await run(move.replace('execute', 'cancel'), 'clock advance 6m', 'explain orders-0')).toContain('leader 3,');
+  expect(await run(move.replace('execute', 'cancel'), 'clock advance 6m', 'explain orders-0')).toContain(
+    'broker 3 leader',
+  );
 });
 
 test('a fix says that it deletes the last copy of a lost record', async () => {
@@ -115,18 +117,17 @@ test("a broker's own line about a closed connection leads to the cut link", asyn
   const steps = ['fault cut 3 2', 'produce orders a --acks 1', 'clock advance 60s'];
   const { run } = await cluster('--profile 2.8-zk', create('orders', '2:3:1'), ...steps);
   const [line] = /java.io.IOException: Connection to 2 was disconnected [a-z ]+ read/.exec(await run('log 3'))!;
-  expect(await run(`explain --line "${line}"`)).toContain('proved on a copy: broker 3 is cut off from broker 2.');
+  expect(await run(`explain --line "${line}"`)).toContain('Why Broker 3 is cut off from broker 2.');
 });
 
 test('a slow follower is no cause where it leads, but the fix ends that fault too', async () => {
   const steps = ['fault slow-follower 3', 'broker kill 2', 'clock advance 15s'];
   const { run, data } = await cluster('', create('pay', `2:3 ${minimum}`), ...steps);
-  const [{ causes, returnsBecause, repairs }] = (await data('kafka-lab explain')).diagnoses;
-  expect(causes).toMatchObject([{ kind: 'not-running', nodes: [2], isProved: true }]);
-  expect(returnsBecause).toEqual(['the fault slow-follower keeps broker 3 from fetching']);
+  const [{ causes, repairs }] = (await data('kafka-lab explain')).diagnoses;
+  expect(causes).toMatchObject([{ kind: 'not-running', nodes: [2] }]);
   expect(repairs[0].commands).toContainEqual(['kafka-lab', 'fault', 'clear', '3']);
   await run('broker start 2', 'produce pay coffee --acks all');
-  expect(await run('clock advance 6m', 'explain')).toContain('Cause, proved on a copy: the fault slow-follower');
+  expect(await run('clock advance 6m', 'explain')).toContain('The fault slow-follower');
 });
 
 test.each([
@@ -143,11 +144,11 @@ test.each([
   expect(await run('produce t c --acks 1', 'explain t-0')).not.toContain('Consumers cannot read');
 });
 
-test('a crashed leader is no mere possible cause, and a cut link elsewhere is none that the state shows', async () => {
+test('a crashed leader is in the way, and a cut link elsewhere is not', async () => {
   const { run, data } = await cluster('--brokers 4', create('orders', '1:2'), 'fault cut 3 4', 'broker kill 1');
-  expect(await run('explain orders')).toContain('Cause, as the state shows: broker 1 is not running');
+  expect(await run('explain orders')).toContain('Why Broker 1 crashed at');
   const [{ causes }] = (await data('kafka-lab explain orders')).diagnoses;
-  expect(causes).toMatchObject([{ kind: 'not-running', nodes: [1], isProved: false, isShown: true }]);
+  expect(causes).toMatchObject([{ kind: 'not-running', nodes: [1] }]);
 });
 
 test('a topic whose next leader has a wrong address has that risk', async () => {

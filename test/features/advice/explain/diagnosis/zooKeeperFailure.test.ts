@@ -39,9 +39,12 @@ test.each([
   const { waysOut = [] } = await data('kafka-lab explain t-0');
   expect(waysOut.map(({ command }) => command.join(' '))).toEqual(fixes);
   const overview = await lab('explain');
-  expect(overview).toContain(`What fails now: ${problem}`);
-  expect((await data('kafka-lab explain')).diagnoses[0].causes).toMatchObject([{ text: problem, isProved: true }]);
-  expect(/A safe fix|Fixes, tested/.test(overview)).toBe(fixes.length > 0);
+  expect(overview).toContain(`Why Broker 2 crashed at 00:00:00. ${problem}.`);
+  expect((await data('kafka-lab explain')).diagnoses[0].causes).toMatchObject([
+    { kind: 'not-running' },
+    { text: problem },
+  ]);
+  expect(/Fix without a loss/.test(overview)).toBe(fixes.length > 0);
   expect((await run(`kafka-topics ${server} --describe`)).hints.join()).toContain(fixes[0] ?? problem);
   for (const line of ['lose 3', 'restart', 'reassign plan.json'])
     expect(await run(`kafka-lab rehearse ${line}`)).toMatchObject({

@@ -20,7 +20,9 @@ it('warns of the start of a stale replica only if it loses a record', async () =
   expect((await run(`kafka-topics ${server} --list`)).hints[0]).toMatch(
     /broker start 1\. Careful, that command loses 1 acknowledged record of pay-0\. .*explain pay-0$/,
   );
-  expect((await succeed('kafka-lab explain broker 1')).out).toMatch(/It loses 1 record.*kafka-lab explain pay-0/s);
+  expect((await succeed('kafka-lab explain broker 1')).out).toMatch(
+    /Fix that loses 1 record.*kafka-lab explain pay-0/s,
+  );
 });
 
 it('warns of the command in a refusal, but not in a pipe', async () => {
@@ -61,7 +63,7 @@ it('keeps the failure of the offsets topic apart from that of a line', async () 
 it('diagnoses the partition that a line names', async () => {
   const { succeed } = await clusterAfter('--profile 2.8-zk', '3:1', 'fault cut 1 3');
   const line = '[Partition pay-0 broker=3] Cached zkVersion [4] not equal to that in zookeeper, skip updating ISR';
-  expect((await succeed(`kafka-lab explain --line "${line}"`)).out).toContain('broker 1 is cut off from broker 3');
+  expect((await succeed(`kafka-lab explain --line "${line}"`)).out).toContain('Broker 1 is cut off from broker 3');
 });
 
 it("does not blame a group's first delay if a dead broker has delayed it", async () => {
@@ -87,7 +89,7 @@ it('blames no healthy controller for a write that waits', async () => {
     'clock advance 10s',
   );
   const { out } = await succeed('kafka-lab explain pay-0');
-  expect(out).toContain('Writes with acks=all wait');
+  expect(out).toContain('Writes to pay-0 with acks=all wait');
   expect(out).not.toContain('controller');
 });
 
@@ -105,7 +107,7 @@ it('says that a voter has never started', async () => {
   );
   await succeed('kafka-storage format -t AAAAAAAAQACAAAAAAAAAAQ -c node.properties');
   await succeed('kafka-server-start -daemon node.properties');
-  expect((await succeed('kafka-lab explain')).out).toContain('controller 2 has never started');
+  expect((await succeed('kafka-lab explain')).out).toContain('Controller 2 has never started');
 });
 
 it('does not take a group that the cluster has lost for a slip', async () => {

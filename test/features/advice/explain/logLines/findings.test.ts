@@ -253,7 +253,7 @@ test.each(['3:1:2', '1:2:3'])('with the replicas %s, a throttle keeps broker 3 o
   await all('kafka-lab broker start 3 --no-wait', 'kafka-lab clock advance 15s');
   const text = await explain('t-0');
   expect(text).toMatch(
-    /broker 3 runs, but a throttle limits .* \d+ bytes \(follower.replication.throttled.rate=1000 on broker 3\)/,
+    /Broker 3 runs, but a throttle limits .* \d+ bytes \(follower.replication.throttled.rate=1000 on broker 3\)/,
   );
   expect(text).not.toContain('left the ISR');
 });
@@ -268,13 +268,11 @@ test.each(['3.9-zk', '4.3-kraft'])('with %s, a failed commit names min.insync.re
   const warning = (group: string) =>
     `"[Consumer clientId=c, groupId=${group}] Offset commit failed on partition t-0 at offset 4: ` +
     'The coordinator is not available."';
-  expect(await explain(warning('g'))).not.toContain('In this cluster');
+  expect(await explain(warning('g'))).not.toContain('Why');
   await all('kafka-lab broker stop 3');
   for (const line of [warning('g'), '"Offset commit failed"'])
-    expect(await explain(line)).toContain(
-      'the ISR of __consumer_offsets-0 has 2 brokers, but min.insync.replicas requires 3',
-    );
-  expect(await explain('g')).toContain('Cause, proved on a copy: broker 3 is not running');
+    expect(await explain(line)).toContain('The ISR has 2 brokers, but min.insync.replicas requires 3');
+  expect(await explain('g')).toContain('Broker 3 has been stopped');
 });
 
 test('an offline partition explains why only records with a key fail', async () => {
@@ -282,10 +280,10 @@ test('an offline partition explains why only records with a key fail', async () 
   const producer = `kafka-console-producer ${server} --topic t`;
   expect((await run(producer, { input: 'a\nb\nc\nd\n' })).err).toBe('');
   const { err, hints } = await run(`${producer} --reader-property parse.key=true`, { input: 'a\t1\nb\t2\nc\t3\n' });
-  for (const text of [hints.join(), await explain(`"${/Expiring .*/.exec(err)![0]}"`), await explain('t-2')])
+  for (const text of [hints.join(), await explain(`"${/Expiring .*/.exec(err)![0]}"`), await explain('t-2 --all')])
     expect(text).toMatch(
       /Records whose key belongs to t-2 fail.* Records without a key go to the partitions that have/,
     );
   await all('kafka-lab broker stop 1 2');
-  expect(await explain('t-2')).not.toContain('without a key');
+  expect(await explain('t-2 --all')).not.toContain('without a key');
 });

@@ -51,7 +51,9 @@ test('a plan is tested through a broker that clients can reach', () => {
 
 test('explain names slow links and full disks', () => {
   prepare('4.1-kraft', 'fault delay 2 1 200ms', 'fault fill-disk 3');
-  expect(lab('explain orders-0').stdout).toContain('The follower on broker 2: a round trip to the leader takes 400 ms');
+  expect(lab('explain orders-0 --all').stdout).toContain(
+    'The follower on broker 2: a round trip to the leader takes 400 ms',
+  );
   expect(lab('explain broker 2').stdout).toContain('Broker 1: yes, at localhost:9093, but a round trip takes 400 ms');
   expect(lab('explain broker 3').stdout).toMatch(/full disk.*fault clear 3.*broker start 3/s);
 });
