@@ -53,7 +53,7 @@ function measureTest(count) {
 
 function runInBash(path) {
   const line = 'eval "$("$0" "$1" env --clock)" && kafka-lab init --quiet && bash "$2"';
-  const place = { cwd: folder, env: { ...env, KAFKA_LAB_HOME: `${path}.cluster` } };
+  const place = { cwd: folder, stdio: 'pipe', env: { ...env, KAFKA_LAB_HOME: `${path}.cluster` } };
   execFileSync('bash', ['--norc', '-c', line, process.execPath, launcher, path], place);
 }
 

@@ -120,7 +120,7 @@ kafka-lab export copy.json; ls -l copy.json | cut -c1-10; cd ..; kafka-lab statu
       `LANG=ko_KR.UTF-8 kafka-lab clock show; KAFKA_LAB_FROM=nowhere; kafka-lab clock show; ${topics} --list
 export KAFKA_LAB_FROM NO_COLOR=1 ODD=$'it\\'s "a"\\nLANG=ko #'; ${topics} --list
 KAFKA_LAB_HOME="$PWD/it's\\$" kafka-lab status`,
-      /^[^\n]*\xec[^\n]*\n.*\(script: .*\na\nb\n$/,
+      /^[^\n]*\xec[^\n]*\n.*\(simulated: .*\na\nb\n$/,
       1,
     ],
     [

@@ -41,13 +41,18 @@ export function scriptStepsOf(link: ClusterLink, endTimes: readonly number[]): r
 function commandAt(steps: readonly LinkStep[], at: number): string | undefined {
   const commandOf = (index: number) => (steps[index] ? (steps[index].of ?? index) : undefined);
   const id = commandOf(at)!;
-  if (commandOf(at - 1) === id) return undefined;
+  // The polls of a consumer in another terminal do not cut a command into pieces.
+  const isPoll = (index: number) =>
+    commandOf(index) !== id && steps[steps[index]?.of ?? -1]?.words?.[0] === 'kafka-console-consumer';
+  let before = at - 1;
+  while (isPoll(before)) before--;
+  if (commandOf(before) === id) return undefined;
   const first = steps[id]!;
   const words = first.words!;
   const all = steps.filter((_, index) => commandOf(index) === id);
   let end = at;
-  while (commandOf(end) === id) end++;
-  const together = steps.slice(at, end);
+  while (commandOf(end) === id || isPoll(end)) end++;
+  const together = steps.slice(at, end).filter((_, offset) => commandOf(at + offset) === id);
   if (words[0] === 'kafka-console-producer') {
     // The records that were typed after another command need a producer of their own.
     const hasRecords = together.some(({ input }) => input !== undefined);

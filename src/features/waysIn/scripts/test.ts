@@ -2,6 +2,8 @@ import type { ProfileId } from '../../../base/profiles/profile';
 import { printEnvelope } from '../../../base/text/envelope';
 import { loadPaint } from '../../../base/text/paint';
 import { type Phrase, phraseOf } from '../../../base/text/phrase';
+import { currentHost } from '../../../host/host';
+import { currentCommand } from '../../../host/process/commandState';
 import { stopwatchMs } from '../../../host/process/wallClock';
 import { writeOutput } from '../../common/command/arguments/outputFile';
 import { CheckFailed, type CliContext, CliUsageError } from '../../common/command/context';
@@ -23,6 +25,9 @@ export interface TestOptions extends FormatOption {
   readonly timeout: number;
   readonly junit?: string;
 }
+
+/** V8 lets the heap of a long run grow to four times its live data. A limit slows down a short run. */
+const longRunTests = 10;
 
 /** `kafka-lab test`. @throws CheckFailed if a test fails */
 export async function runTests(context: CliContext, paths: readonly string[], options: TestOptions): Promise<void> {
@@ -46,6 +51,7 @@ export async function runTests(context: CliContext, paths: readonly string[], op
     };
     const result = await testFile(context, path, profile, options, reportProgress);
     results.push(result);
+    if (results.length === longRunTests && currentCommand().ownsProcess) currentHost().processes.limitHeapGrowth(20);
     printer?.printResult(result);
     context.flush();
   }
