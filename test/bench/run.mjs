@@ -13,6 +13,7 @@ const benchmarks = {
   scale: { file: 'bench/scale.ts', description: 'measures every command with 100,000 partitions' },
   'long-work': { file: 'bench/longWork.ts', description: 'measures a long history, a long text and a large class' },
   report: { file: 'bench/report.ts', description: 'measures the report that a terminal gets after a change' },
+  views: { file: 'bench/views.ts', description: 'measures explain and ledger, also with a million records at risk' },
   tolerance: { file: 'bench/tolerance.ts', description: 'measures the search for accidents' },
   site: { file: 'bench/site.ts', description: "measures the page's size and speed; needs Chromium" },
   copy: { file: 'oracle/benchCopy.ts', description: 'measures init --like and rehearse with 100,000 partitions' },
