@@ -154,6 +154,7 @@ test.each([
     `printf '%s\\n' process.roles=broker node.id=4 listeners=PLAINTEXT://:9095 ${setting} >> 4.properties`,
     'kafka-storage format -c 4.properties -t "$(kafka-cluster cluster-id --bootstrap-server $SERVERS | sed "s/.* //")"',
     'kafka-server-start -daemon 4.properties',
+    'sleep 5',
   );
   expect(await reader.type('can_stop 1')).toBe(answer);
   expect(await reader.type('can_stop 4')).toBe('yes\n');

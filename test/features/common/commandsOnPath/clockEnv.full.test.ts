@@ -65,7 +65,8 @@ test('docker is simulated only for a cluster from a compose file', () => {
     join(sandbox.folder, 'c.yaml'),
     'services:\n  k:\n    image: apache/kafka:4.3.1\n    container_name: k\n',
   );
-  const script = `PATH=$PWD/mock:$PATH; ${line}; docker ps; ${init} --compose c.yaml; docker exec k echo simulated`;
+  const script = `PATH=$PWD/mock:$PATH; ${line}; KAFKA_LAB_ALLOW=docker docker ps
+    ${init} --compose c.yaml; docker exec k echo simulated`;
   expect(run(script, 'sh', sandbox)).toEqual(printed('mock\nsimulated\n'));
 });
 

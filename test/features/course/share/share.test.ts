@@ -54,7 +54,7 @@ describe('a link gives the same cluster', () => {
 
   test('if the live clock moves only while a consumer reads', async () => {
     const sender = new User();
-    await sender.ok('kafka-lab init', createOrders, 'kafka-lab produce orders one');
+    await sender.ok('kafka-lab init --clock live', createOrders, 'kafka-lab produce orders one');
     // The clock moves at each look until the consumer waits, and then stands still.
     let [nowMs, stepMs] = [Date.now(), 1];
     const clock = vi.spyOn(Date, 'now').mockImplementation(() => (nowMs += stepMs));
@@ -83,7 +83,7 @@ describe('a link gives the same cluster', () => {
 
   test('after undo, redo, snapshot restore, compact and import', async () => {
     const sender = new User();
-    await sender.ok('kafka-lab init', createOrders, 'kafka-lab produce orders gone', 'kafka-lab undo');
+    await sender.ok('kafka-lab init --clock live', createOrders, 'kafka-lab produce orders gone', 'kafka-lab undo');
     await sender.ok('kafka-lab broker stop 1', 'kafka-lab undo', 'kafka-lab redo', 'kafka-lab snapshot save one');
     await sender.ok('kafka-lab produce orders gone', 'kafka-lab snapshot restore one', 'kafka-lab produce orders kept');
     await sender.ok('kafka-lab compact', 'kafka-lab export a.klab', 'kafka-lab import --force a.klab');

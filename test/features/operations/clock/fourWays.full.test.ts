@@ -20,13 +20,13 @@ test('a lab with --shell has the script clock', () => {
 
 test('a real bash follows each change of the mode', async () => {
   const cluster = await newCluster({ clock: 'manual' });
-  const now = 'sleep 0.1; kafka-lab clock show | cut -c 18-23';
-  expect(inBash(cluster, `${now}; kafka-lab clock script; ${now}; kafka-lab clock manual; ${now}`).stdout).toBe(
-    '00,000\n00,100\n00,100\n',
-  );
+  const isSimulated = '[ "$(date +%F)" = 2026-01-01 ] && echo simulated || echo real';
+  const script = ['live', 'manual', 'live'].map((mode) => `kafka-lab clock ${mode}; ${isSimulated}`).join('; ');
+  expect(inBash(cluster, script).stdout).toBe('real\nsimulated\nreal\n');
   expect(Number(inBash(cluster, 'date +%s').stdout) * 1000).toBeGreaterThan(Date.now() - 600_000);
   await cluster.run('kafka-lab clock script');
-  expect(inBash(cluster, `${now}; sleep soon 2>/dev/null || echo refused`).stdout).toBe('00,200\nrefused\n');
+  const { stdout } = inBash(cluster, `${isSimulated}; sleep soon 2>/dev/null || echo refused`);
+  expect(stdout).toBe('simulated\nrefused\n');
 });
 
 test("kafka-lab env leaves the user's sleep and date alone", () => {

@@ -51,7 +51,8 @@ test('a sleep that ends beside endless work prints a note', async () => {
 
 test.runIf(hasScript)('with a live clock, a consumer on a terminal waits for the other window', async () => {
   const sandbox = newSandbox();
-  for (const command of ['kafka-lab init', `kafka-topics ${server} --create --topic t`]) sandbox.run(command);
+  for (const command of ['kafka-lab init --clock live', `kafka-topics ${server} --create --topic t`])
+    sandbox.run(command);
   const consume = `kafka-console-consumer ${server} --topic t --group g --from-beginning --max-messages 1 --timeout-ms`;
   const aheadMs = () => JSON.parse(sandbox.run('kafka-lab clock show --format json').stdout).data.nowMs - Date.now();
   const screen = sandbox.onTerminal(`${consume} 600000`, []);
@@ -62,7 +63,7 @@ test.runIf(hasScript)('with a live clock, a consumer on a terminal waits for the
   expect(aheadMs()).toBeLessThan(10_000);
   expect(sandbox.run('kafka-lab share').exitCode).toBe(0);
 
-  expect(await sandbox.onTerminal(`${consume} 600000 | cat`, [])).toContain('TimeoutException');
+  expect(await sandbox.onTerminal(`${consume} 1500 | cat`, [])).toContain('TimeoutException');
   expect(aheadMs()).toBeLessThan(10_000);
   sandbox.run('kafka-lab fault pause 3');
   expect(await sandbox.onTerminal(`kafka-topics ${server} --list`, [])).toContain("moved the cluster's clock ahead");
