@@ -315,9 +315,7 @@ export const fixedPlays: Readonly<Record<string, Play>> = {
     profile: '2.8-zk',
   }),
   'many leaders are out of reach': play('fault cut 1 clients', { partitions: 7 }),
-  'a loss is all that is left': play('produce b x#; fault power-off 2 3; broker start 2 3; clock advance 6m; explain', {
-    profile: '3.9-zk',
-  }),
+  'an open transaction is all that is wrong': play('produce b x# --transactional-id pay --end none; explain'),
   'a leader has a wrong address': play(
     'broker stop 2; broker start 2 --broker-config advertised.listeners=PLAINTEXT://nowhere:9093; ' +
       'clock advance 6m; explain b-0',

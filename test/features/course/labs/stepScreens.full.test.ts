@@ -52,7 +52,7 @@ test.each([
 test('a terminal and a pipe get the same sample of replication show', async () => {
   const shell = await shellIn(8, 1);
   const onTerminal = await shell.type('kafka-lab lab status --full');
-  expect(onTerminal).toContain('Wrote 1 record');
+  expect(onTerminal).toContain('Sent 1 record');
   expect(onTerminal).toContain('| [one]');
   const sandbox = new Sandbox();
   onTestFinished(() => sandbox.remove());

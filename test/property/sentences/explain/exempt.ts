@@ -34,9 +34,6 @@ export const exempt: Output['exempt'] = {
     'Lower min.insync.replicas.',
   ],
   [claim('a record with acks=1 reaches the consumers')]: ['Write with acks=1.'],
-  [claim('a symptom ends or lasts as predicted')]: [
-    'On a copy, a replica was still copying at {0}. The trial has not looked further.',
-  ],
   [claim('a fix of an internal partition names its price')]: ['These transactional ids lose their latest state: {0}.'],
   [claim('a compacted part has one record for each key')]: [
     'Before offset {0}, compaction has kept only the last record of each key.',

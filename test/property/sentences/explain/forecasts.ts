@@ -1,7 +1,7 @@
 // The forecasts and fixes. Their trials are slow, so other searches run them on the data of these sentences.
 
 import { type Judges, judgedBy } from '../judge';
-import { otherSentence, textLike } from '../values';
+import { otherSentence, textLike, time } from '../values';
 
 const endsSymptom = judgedBy('a repair ends its symptom');
 /** The texts of these fixes are exempt. Any other result goes to its own judge. */
@@ -13,6 +13,10 @@ const returnsLeaders = judgedBy('preferred leaders return as predicted');
 const hasOutcome = judgedBy('property/mixed');
 
 export const forecastJudges: Judges = {
+  'On a copy, a replica was still copying at {0}. The trial has not looked further.': judgedBy(
+    'a symptom ends or lasts as predicted',
+    time,
+  ),
   'Without a fix: broker {0} leads in {1}': bringsLeader,
   'Without a fix: it ends in {0}': endsOnTime,
   'It does not end by itself.': endsOnTime,

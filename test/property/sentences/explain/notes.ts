@@ -100,15 +100,20 @@ export const linkJudges: Judges = {
         now.partition(subject) ?? now.partitions.find(({ listedLeader }) => listedLeader === id),
       ),
   ),
-  '{0} cannot reach broker {1}: {2}.': judge([peer, number, textLike('.+?(?=\\.(?: |$))')], ({ now }, who, id) =>
-    cannotReach(
-      now,
-      who,
-      id,
-      now.partitions.find(
-        ({ listedLeader, replicas }) => listedLeader === id && idsIn(who).every((each) => replicas.includes(each)),
-      ),
-    ),
+  '{0} cannot reach broker {1}: {2}.': judge(
+    [peer, number, textLike('.+?(?=\\.(?: |$))')],
+    async ({ now }, who, id, reason) =>
+      reason.includes('advertises')
+        ? !(await now.answersAt(/advertises (\S+)/.exec(reason)![1]!))
+        : cannotReach(
+            now,
+            who,
+            id,
+            now.partitions.find(
+              ({ listedLeader, replicas }) =>
+                listedLeader === id && idsIn(who).every((each) => replicas.includes(each)),
+            ),
+          ),
   ),
 };
 
