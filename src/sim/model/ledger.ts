@@ -141,7 +141,6 @@ export interface Ledger {
   fates(topic: Topic, only?: OffsetRange): Iterable<RecordWithFate>;
   /** Like `fates`, but much faster after a load, because it does not make the records. @throws DamagedRecords */
   fateRuns(topic: Topic, partition?: number): Iterable<FateRun>;
-  notableFates(topic: Topic, countCommitted?: (batch: LedgerBatch) => void): Iterable<RecordWithFate>;
   /** The records of a run. @throws DamagedRecords */
   recordsOf(run: FateRun): readonly RecordWithFate[];
   refusedWrites(topic: Topic): Iterable<RefusedWrite>;

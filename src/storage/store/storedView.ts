@@ -68,7 +68,6 @@ export class StoredView extends StateView implements StoredCluster {
   readonly ledger: Ledger = {
     fates: (topic, only) => recordFates(this, topic, this.pastOf(topic), only),
     fateRuns: (topic, partition) => fateRuns(this, topic, this.pastOf(topic), partition),
-    notableFates: (topic) => recordFates(this, topic, this.pastOf(topic)),
     recordsOf: (run) => recordsOfRun(this, run),
     refusedWrites: (topic) => refusedWrites(this, topic),
     retryEffects: (topic) => retryEffects(this, topic),
