@@ -26,6 +26,12 @@ async function play(windows: LikeWindows, ...commands: string[]): Promise<string
 }
 
 describe('no command removes or replaces an open file', () => {
+  test('a script as a test, an export and a lab', async () => {
+    const windows = new LikeWindows();
+    await play(windows, init, create('a'), 'kafka-lab export --script a.sh', 'kafka-lab test a.sh --update');
+    expect(await play(windows, 'kafka-lab lab new a --from a.sh', 'kafka-lab test a.sh a.md')).toContain('2 passed');
+  });
+
   test('snapshots, exports, reset and destroy', async () => {
     const windows = new LikeWindows();
     const topicsAfter = (...commands: string[]) => play(windows, ...commands, `${topics} --list`);
