@@ -362,6 +362,7 @@ describe.skipIf(!browserPath)('the page', () => {
     await visitor.waitForText(guide, 'Finish the round');
     await terminal.run('');
     await visitor.waitForText(guide, 'You knew 0 of 2');
+    await visitor.press('Guide');
     await visitor.press('Close the result');
     await visitor.waitForText(guide, '1. Create a topic');
   });

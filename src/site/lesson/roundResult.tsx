@@ -1,4 +1,5 @@
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { largePane } from '../frame/largePane';
 import { translate } from '../page/preferences';
 import type { Lesson, PracticeLesson } from './lesson';
 
@@ -23,6 +24,8 @@ export function useRoundResult(lesson: Lesson | undefined, page: string): readon
 }
 
 export function RoundResult({ result, onClose }: { readonly result: Result; readonly onClose: () => void }) {
+  // On a phone, another pane may hide the guide.
+  useEffect(() => largePane.set('guide'), []);
   const knownCount = result.filter(({ isKnown }) => isKnown).length;
   return (
     <>
