@@ -82,7 +82,8 @@ test.each([
 ])('a copy of a running cluster of %s prints the same, also after a broker dies in both', async (profile, options) => {
   save('plan.json', '{"version":1,"partitions":[{"topic":"move","partition":0,"replicas":[1,5]}]}');
   for (const command of [
-    `kafka-lab init --seed 7 --clock script --profile ${profile} --brokers 5 --broker-config broker.rack=r{id}${options}`,
+    `kafka-lab init --seed 7 --clock script --profile ${profile} --brokers 5 ` +
+      `--broker-config broker.rack=r{id}${options}`,
     `${create} orders --replica-assignment 1:2:3,2:5:1,3:1:2 --config min.insync.replicas=3`,
     `${create} move --replica-assignment 1:2,2:1`,
     'kafka-lab produce orders a b c --partition 0',
