@@ -40,7 +40,8 @@ test.each([
     ./kafka-topics.sh --create --topic news ${server}
     printf 'one\\ntwo\\n' | ./kafka-console-producer.sh --topic news ${server}
     ./kafka-console-consumer.sh --topic news --from-beginning --max-messages 2 ${server}
-    ./kafka-server-stop.sh`);
+    ./kafka-server-stop.sh
+    until grep -q 'shut down completed' ../logs/server.log; do sleep 0.5; done`);
   expect(output).toMatch(/Created topic news\.\n.*one\ntwo\n$/s);
   expect(read('logs/server.log')).toMatch(/(id=0\]|Kafka Server) started.*shut down completed/s);
   expect(read('logs/controller.log')).toContain('kafka.controller.');

@@ -112,9 +112,9 @@ describe('in a test', () => {
     expect(await holds('broker 1 alive')).toBe(true);
   });
 
-  test('a broker joins 3 s after its start, and a tool retries until then', async () => {
-    const { cluster, holds } = await newCluster();
-    await cluster.shell(`${stop}; sleep 20; ${start}; sleep 2.9`);
+  test.each(['4.3-kraft', '2.8-zk'])('in %s, a broker joins after 3 s, and a tool retries', async (profile) => {
+    const { cluster, holds } = await newCluster({ profile });
+    await cluster.shell(`kafka-lab broker stop 1; sleep 20; ${start}; sleep 2.9`);
     expect(await holds('broker 1 alive')).toBe(false);
     const { stderr, exitCode } = await cluster.shell('kafka-topics --bootstrap-server localhost:9092 --list');
     expect([stderr, exitCode]).toEqual([expect.stringContaining('could not be established'), 0]);

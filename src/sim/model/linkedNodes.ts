@@ -3,6 +3,7 @@ import type { ClusterNode, Partition, Topic } from './cluster';
 import type { PartitionTexts } from './clusterState';
 import { cutSinceMs } from './links';
 import { hasProcess, isBroker, isController } from './liveness';
+import { earliestJoinMs } from './scriptedNodes';
 import type { ClusterView } from './turn';
 
 /** Whether a node can open connections to another one. */
@@ -52,8 +53,9 @@ export function roundTripMs(view: Pick<ClusterView, 'delays'>, from: number | 'c
 
 /** A KRaft broker opens its ports only after it has been unfenced for the first time (BrokerServer.startup). */
 export function isStillStarting(view: ClusterView, node: ClusterNode): boolean {
-  const isWaiting = !node.incarnationRegistered && isBroker(node) && view.controller.quorum.brokersUseKraft;
-  return isWaiting && hasProcess(node) && !hasOldEffect(view, 'startingBrokerAnswers');
+  if (node.incarnationRegistered || !isBroker(node) || !hasProcess(node)) return false;
+  if (earliestJoinMs(view, node) > view.nowMs) return true;
+  return view.controller.quorum.brokersUseKraft && !hasOldEffect(view, 'startingBrokerAnswers');
 }
 
 export function isOpenToClients(view: ClusterView, nodeId: number): boolean {

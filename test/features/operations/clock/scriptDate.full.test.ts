@@ -41,7 +41,7 @@ test.each([
   ['date -v1d -v-1m +%F', 'UTC -r 1767225600 -v1d -v-1m +%F'],
   ['date -j -f %R 10:00 +%s', 'UTC -r 1767225600 -j -f %R 10:00 +%s'],
   ['date -r 5 -v+1y', 'UTC -r 5 -v+1y'],
-  ['date 1200 2>&1', 'date cannot set a script clock. Use kafka-lab clock advance'],
+  ['date 1200 2>&1', 'date cannot set a simulated clock. Use kafka-lab clock advance'],
 ])("with BSD's date, %s", (line, expected) => {
   const sandbox = newSandbox();
   mkdirSync(join(sandbox.folder, 'bsd'));

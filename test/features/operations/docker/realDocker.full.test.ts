@@ -47,7 +47,7 @@ test('the allowed names are real until the shell has simulated them, and never a
     'kafka-lab init --force --quiet',
     'docker compose down -v; echo $?',
     'sudo docker ps & wait $!; echo $?',
-    'echo "env docker-compose down" | kafka-lab shell; echo $?',
+    'echo "env docker-compose down" | KAFKA_LAB_ALLOW=docker-compose kafka-lab shell; echo $?',
   );
   expect(stdout).toBe('1\n7\nkafka-2\n127\n127\n127\n');
   expect(realCalls()).toEqual(['docker without-cluster', 'sudo -E docker other cluster']);
