@@ -48,10 +48,10 @@ async function judgeDisplacedLeaders({ cluster, expect }: Hearing, claim: Displa
   });
 }
 
-/** Each fix "Remove the cause" of a page, with its commands and the lines below them. */
+/** Each fix of a page, with its commands and the lines below them. */
 function shownRemovals(page: string) {
-  const fixes = page.matchAll(/^( *)(A .*: Remove the cause\.)\n((?:\1 {2}\$ .*\n)+)((?:\1 {4}.*\n)*)/gm);
-  return Array.from(fixes, ([, , introduction, commands, outcome]) => ({
+  const fixes = page.matchAll(/^(Fix\b.*)\n((?: {4}\$ .*\n)+)((?: {4}.*\n)*)/gm);
+  return Array.from(fixes, ([, introduction, commands, outcome]) => ({
     introduction: introduction!,
     commands: commands!.replace(/^ *\$ /gm, '').trimEnd(),
     outcome: outcome!,
@@ -64,11 +64,11 @@ async function judgeLossWarnings(hearing: Hearing, diagnoses: readonly Diagnosis
   const removals = diagnoses
     .flatMap(({ repairs }) => repairs)
     .filter(({ kind, newLeader }) => kind === 'restore' && !newLeader);
-  const page = removals.every(({ isSafe }) => isSafe) ? '' : (await cluster.run('kafka-lab explain')).out;
+  const page = removals.every(({ isSafe }) => isSafe) ? '' : (await cluster.run('kafka-lab explain --all')).out;
   for (const removal of removals) {
     const { commands, isSafe } = removal;
     const shown = shownRemovals(page).filter((each) => each.commands === commandLines(removal).join('\n'));
-    const isWarned = !isSafe && shown.some(({ introduction }) => introduction.includes('can lose records'));
+    const isWarned = !isSafe && shown.some(({ introduction }) => introduction.startsWith('Fix that loses'));
     const losses = await lossesAfter(hearing, commands);
     // A loss that comes without the fix too is not its price, but the page must tell of it.
     const tellsOfWaiting = shown.some(({ outcome }) => outcome.includes('which waiting loses too'));

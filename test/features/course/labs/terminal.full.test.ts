@@ -67,10 +67,10 @@ test.runIf(hasScript)("in the user's shell, the pager says that such a command h
   expect(shown).toMatch(/--replica-assignment 1:2:3.*has not run: ls -l/s);
 });
 
-test.runIf(hasScript)('status ends with its summary on a screen of any height', async () => {
+test.runIf(hasScript)('status has its summary on a screen of any height', async () => {
   sandbox.run('kafka-lab lab start 22');
   expect(await sandbox.onTerminal(`${smallScreen}; kafka-lab status`, [])).toMatch(
-    /^Brokers: 1, 2, 3 running.*no problems.*\nThis is the cluster of lab 22\.\n$/s,
+    /^\S*2 topics, 6 partitions: no problems.*running.*\nThis is the cluster of lab 22\.\n$/s,
   );
   expect(await sandbox.onTerminal('stty rows 70 cols 80; kafka-lab status', [])).toMatch(/Leads.*no problems/s);
 });
