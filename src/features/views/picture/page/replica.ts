@@ -63,6 +63,7 @@ function unknownBroker(id: number): SceneBroker {
     state: 'gone',
     sessionLeftMs: null,
     leaders: 0,
+    preferred: 0,
     inSync: 0,
     replicas: 0,
   };
