@@ -26,7 +26,7 @@ function liveCommandsOf(page: string): string[] {
 const pages = ['README.md', ...guides].filter((page) => /(?<!\.ko)\.md$/.test(page) && liveCommandsOf(page).length > 0);
 
 /** For a live clock, this is the same as a minute of real time. Unlike `clock advance`, it is no step for `undo`. */
-const passMinute = `const path = process.env.KAFKA_LAB_HOME + '/cluster.db';
+const passMinute = `const path = (process.env.KAFKA_LAB_HOME || '.kafka-lab') + '/cluster.db';
 if (!require('node:fs').existsSync(path)) process.exit();
 const { sqlitePackage } = require(${JSON.stringify(join(projectFolder, 'test/sqlitePackage.mjs'))});
 const db = new (require(require.resolve(sqlitePackage, { paths: [${JSON.stringify(projectFolder)}] })))(path);
@@ -36,6 +36,9 @@ db.close();`;
 const withoutTimes = (text: string) =>
   text
     .replace(/(?:\d{4}-\d\d-\d\d[ T])?\d\d:\d\d:\d\d(?:[,.]\d{3})?(?: UTC)?|\b1[78]\d{11}\b/g, 'TIME')
+    .replace(/^\d{4}-\d\d-\d\d UTC$/gm, 'DAY')
+    // The README says that Kafka may have held this election by itself.
+    .replace(/^(?:Valid replica already elected|Successfully completed leader election \(PREFERRED\)).*/gm, 'ELECTED')
     .replace(/\(it ran .*, cluster time\)/g, 'AGO');
 
 function runSlowly(commands: readonly string[]): [actual: string, expected: string] {
@@ -57,7 +60,7 @@ test('the test notices an example whose result depends on seconds', () => {
   const [actual, expected] = runSlowly([
     '$ kafka-lab init --quiet\n',
     '$ kafka-lab broker kill 2\n',
-    "$ kafka-lab assert 'broker 2 fenced' > /dev/null && echo fenced || echo not yet\nnot yet\n",
+    "$ kafka-lab assert 'broker 2 fenced' > /dev/null 2>&1 && echo fenced || echo not yet\nnot yet\n",
   ]);
   expect(actual).toBe(expected.replace('\nnot yet\n', '\nfenced\n'));
 });

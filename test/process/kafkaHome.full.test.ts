@@ -30,7 +30,8 @@ test('the commands that init suggests work, and a tool finds its cluster from an
 
 test("Confluent's layout has the tools without .sh, and the settings in etc/kafka", () => {
   const { stdout, stderr } = sandbox.shell(
-    `set -e; kafka-lab init --clock manual --kafka-home confluent | grep '^  ' | bash; bin/kafka-topics --create --topic a ${server}`,
+    `set -e; kafka-lab init --clock manual --kafka-home confluent | grep '^  ' | bash
+    bin/kafka-topics --create --topic a ${server}`,
   );
   expect(stdout, stderr).toContain('Created topic a.');
   expect(['etc/kafka/server.properties', 'config', 'bin/kafka-topics.sh'].map(at).map(existsSync)).toEqual([

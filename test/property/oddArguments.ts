@@ -368,6 +368,7 @@ export async function runHere(session: ClusterSession, { tool, argv, file, input
     hasChanged: () => false,
     waitsInRealTime: false,
     isClockManual: true,
+    useRealTime: () => undefined,
     canWaitInRealTime: false,
     isDisturbedByScript: () => withoutWait(false),
     replaysScriptPauses: () => false,

@@ -92,10 +92,10 @@ export const nodeSentences = {
     '컨트롤러가 과반수에 못 미쳐 브로커 {0}의 등록을 해제할 수 없습니다',
   'nothing was done for any of the ids': '어느 ID에도 적용하지 않았습니다',
   'nothing was done. Without the refused ids: {0}': '아무 작업도 하지 않았습니다. 거부된 ID를 빼고 실행하려면: {0}',
-  'finds the active controller again': '액티브 컨트롤러를 다시 찾음',
-  'cannot find the active controller': '액티브 컨트롤러를 찾지 못함',
+  'finds the active controller again': '활성 컨트롤러를 다시 찾음',
+  'cannot find the active controller': '활성 컨트롤러를 찾지 못함',
   '{0} cannot find the active controller, because its settings name too few controllers':
-    '{0}: 설정에 적힌 컨트롤러가 너무 적어서 액티브 컨트롤러를 찾지 못합니다',
+    '{0}: 설정에 적힌 컨트롤러가 너무 적어서 활성 컨트롤러를 찾지 못합니다',
   'These brokers may be fenced after an election, because their settings name too few controllers: {0}':
-    '다음 브로커는 설정에 적힌 컨트롤러가 너무 적어서, 컨트롤러 선출 뒤에 펜싱될 수 있습니다: {0}',
+    '다음 브로커는 설정에 적힌 컨트롤러가 너무 적어서, 컨트롤러 선출 뒤에 차단될 수 있습니다: {0}',
 } as const;

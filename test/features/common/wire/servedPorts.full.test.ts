@@ -6,7 +6,7 @@ import { ServedNamespace, whyNoNamespace } from './namespace';
 test.skipIf(whyNoNamespace())('a port has its new state when broker stop or start returns', async () => {
   const served = await ServedNamespace.start('3.9-kraft');
   onTestFinished(() => served.close());
-  const script = `for verb in stop start stop start; do
+  const script = `"$0" clock manual; for verb in stop start stop start; do
     "$0" broker $verb 1; (: <> /dev/tcp/127.0.0.1/9092) 2> /dev/null && echo open || echo closed
   done`;
   const { lines, ended } = served.run('bash', ['--norc', '-c', script, join(projectFolder, 'bin', 'kafka-lab.cjs')]);

@@ -65,7 +65,8 @@ cat out`,
 
 test('a removed broker is not listed any more', () => {
   const { stdout, exitCode } = sandbox.shell(
-    "kafka-lab init --seed 7 --clock script --quiet --brokers 4; kafka-lab broker remove 4; kafka-lab assert 'broker 4 gone'",
+    'kafka-lab init --seed 7 --clock script --quiet --brokers 4; ' +
+      "kafka-lab broker remove 4; kafka-lab assert 'broker 4 gone'",
   );
   expect({ stdout, exitCode }).toMatchObject({ exitCode: 0 });
 });

@@ -102,7 +102,8 @@ export function* clusterCommands(
     'replica.lag.time.max.ms': shape.lagMs,
   });
   const initOptions = [
-    `--seed 7 --clock manual --profile ${profile} --brokers ${combinedCount > 0 ? `${combinedCount} --combined` : brokerCount}`,
+    `--seed 7 --clock manual --profile ${profile}`,
+    `--brokers ${combinedCount > 0 ? `${combinedCount} --combined` : brokerCount}`,
     ...(controllerCount > 0 ? [`--controllers ${controllerCount}`] : []),
     // An election every five minutes would move the leader in a long accident.
     '--broker-config auto.leader.rebalance.enable=false',
