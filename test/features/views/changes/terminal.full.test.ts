@@ -10,7 +10,7 @@ test.skipIf(!hasScript)(
     const sandbox = new Sandbox();
     onTestFinished(() => sandbox.remove());
     const type = (line, keys = []) => sandbox.onTerminal(line, keys, { LC_ALL: 'C', NO_COLOR: '1' });
-    expect(await type('kafka-lab init --seed 7 --quiet')).toBe('');
+    expect(await type('kafka-lab init --clock manual --quiet')).toBe('');
     expect(await type('kafka-lab broker stop 1')).toContain('Broker 1 has stopped.');
     expect(await type('kafka-lab broker start 1 > out.txt')).toContain('Broker 1 is running again.');
     expect(await type('cat out.txt')).toBe('');
