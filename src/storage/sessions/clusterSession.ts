@@ -348,7 +348,7 @@ export class ClusterSession implements ClusterHost {
     const writer = new TransactionWriter(this.store, this.loopGuard, this.runningMembers, this.nextDueMs, replay);
     this.view.nowMs = clock.nowMs;
     // If the due events never end, the clock stops before them. Roll back and start again.
-    if (!this.time.advanceToNow(writer, clock)) {
+    if (!this.time.advanceToNow(writer, clock, wallMs)) {
       this.rollBack();
       return this.beginWrite(isCommand, earlierMs);
     }

@@ -35,13 +35,14 @@ export class SessionTime {
   /**
    * Runs the due events up to the present. If they do not end, the clock stops before them, and the result is false:
    * the caller must start the transaction again.
+   * @param wallMs the real time that the transaction stores. A second reading would put a live clock a little ahead
    * @throws EndlessEventsError if the events do not end although the clock has stopped already
    */
-  advanceToNow(writer: TransactionWriter, clock: ClockState): boolean {
+  advanceToNow(writer: TransactionWriter, clock: ClockState, wallMs: number): boolean {
     // If the clock has stopped at the time in the file, the endless events may be due already. So run no events.
     if (this.stoppedAtMs === clock.nowMs) return true;
     try {
-      if (clock.mode === 'live') writer.followRealTime(this.currentMs(clock));
+      if (clock.mode === 'live') writer.followRealTime(this.currentMs(clock, wallMs));
       else writer.advanceTo(this.currentMs(clock));
       return true;
     } catch (error) {
@@ -53,8 +54,8 @@ export class SessionTime {
   }
 
   /** Cluster time, ms. If the clock has stopped, the time at which it did. */
-  currentMs(clock = this.clock()): number {
-    return this.stoppedAtMs ?? this.replay?.presentMs(clock) ?? clusterTimeMs(clock, this.wallClock());
+  currentMs(clock = this.clock(), wallMs = this.wallClock()): number {
+    return this.stoppedAtMs ?? this.replay?.presentMs(clock) ?? clusterTimeMs(clock, wallMs);
   }
 
   /** The time `ms` from now, but at most 100 years from now. @throws TranslatedCommandError after the year 9999 */

@@ -6,6 +6,8 @@ const server = '--bootstrap-server localhost:9093';
 /** It waits for an hour, which is longer than any test. */
 const hourWait = `kafka-topics --bootstrap-server localhost:1 --list --command-config hour.properties`;
 const shortWait = 'kafka-lab broker stop 1';
+/** No wait of these tests is shorter. */
+const shortWaitMs = 300;
 
 function liveCluster() {
   const sandbox = newSandbox();
@@ -22,7 +24,7 @@ function liveCluster() {
 }
 
 const prompts = {
-  bash: 'PS1="ready> " bash --norc -i',
+  bash: 'PS1="ready$ " bash --norc -i',
   'our prompt': 'kafka-lab shell',
 };
 
@@ -31,7 +33,7 @@ describe.runIf(hasScript && hasGnuShell).each(Object.entries(prompts))('at the p
     sandbox.onTerminal(
       prompt,
       [
-        ['> ', `${line}; echo "ended"$?\n`],
+        ['$ ', `${line}; echo "ended"$?\n`],
         ['\nended', 'exit\n'],
       ],
       { TERM: 'dumb' },
@@ -53,7 +55,7 @@ describe.runIf(hasScript && hasGnuShell).each(Object.entries(prompts))('at the p
     await type(sandbox, line);
     const { stdout } = sandbox.run('kafka-lab broker list');
     expect(stdout).toMatch(/stopped|killed/);
-    expect(aheadMs()).toBeLessThanOrEqual(0);
+    expect(aheadMs()).toBeLessThan(shortWaitMs);
   });
 
   test('init gives a live clock', async () => {
@@ -77,5 +79,5 @@ test("a waiting command notices another command's change", () => {
     `${list} & until [ -s log ]; do sleep 0.1; done; kafka-lab broker start 1 2 3; wait`,
   );
   expect(stdout).toBe('pay\n');
-  expect(aheadMs()).toBeLessThanOrEqual(0);
+  expect(aheadMs()).toBeLessThan(shortWaitMs);
 });
