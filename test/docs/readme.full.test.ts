@@ -18,6 +18,7 @@ const excluded = files.filter((path) => path.startsWith('!')).map((path) => `--e
  */
 const offlineNpm = `
 checkout=$PWD
+mkdir ~/clone; ln -s "$checkout/bin" ~/clone/bin; cd ~/clone
 unpack() {
   test "$1" = ~/${name}-${version}.tgz && test -f "$1" || return 1
   mkdir -p "$2/${name}"
@@ -28,9 +29,9 @@ npx() { node_modules/.bin/"$@" ${vitestTimeouts}; }
 npm() {
   case "$*" in
     ci | test) ;;
-    start) eval "$(bin/kafka-lab.cjs env)"; mkdir ~/playground; cd ~/playground ;;
+    start*) eval "$(bin/kafka-lab.cjs env)"; mkdir playground; cd playground; kafka-lab init --quiet ;;
     'init --yes') echo '{}' > package.json ;;
-    'run package '*) touch "$3/${name}-${version}.tgz" ;;
+    'run package '*) [[ $PWD = ~/clone* ]] && touch "$3/${name}-${version}.tgz" ;;
     'install --global --prefix '*)
       unpack "$5" "$4/lib/node_modules"
       mkdir "$4/bin"
@@ -50,7 +51,7 @@ npm() {
   esac
 }`;
 
-/** Runs the lines in the checkout, with a new home folder. Returns their output. */
+/** Runs the lines in a folder that stands for the clone, with a new home folder. Returns their output. */
 function follow(homeName, lines) {
   const home = join(sandbox.folder, homeName);
   const script = ['set -e', 'mkdir ~', offlineNpm, ...lines].join('\n');
@@ -63,12 +64,14 @@ function follow(homeName, lines) {
   return stdout;
 }
 
-test('the README works from top to bottom', () => {
-  const output = follow('readme', linesOf('README.md'));
+test.each(['README.md', 'README.ko.md'])('%s works from top to bottom', (page) => {
+  // As at a prompt, no command waits in real time.
+  const lines = linesOf(page).map((line) => line.replace('--seed 7', '--seed 7 --clock manual'));
+  const output = follow(page, lines);
   expect(output).toContain('Successfully completed leader election (UNCLEAN) for partitions orders-0');
   // Only the script has a profile with the ELR.
   expect(output.match(/Leader: \d(?=.*\tElr)/g)).toEqual(['Leader: 1', 'Leader: 2']);
-  const snapshot = readFileSync(join(sandbox.folder, 'readme/first-test/__snapshots__/failover.test.mjs.snap'), 'utf8');
+  const snapshot = readFileSync(join(sandbox.folder, page, 'first-test/__snapshots__/failover.test.mjs.snap'), 'utf8');
   expect(snapshot).toContain('Leader: 2\tReplicas: 1,2,3\tIsr: 2,3');
 });
 

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { spawnSync } from '../childProcess.mjs';
@@ -15,7 +15,7 @@ const { scripts } = JSON.parse(read('package.json'));
 test.each(['README.md', 'README.ko.md'])('the first 30 lines of %s start the project and show a failover', (page) => {
   const firstScreen = read(page).split('\n').slice(0, 30);
   expect(firstScreen.join('\n')).toMatch(
-    /failover\.(?:ko\.)?png.*Node.*npm start.*broker stop 1.*--describe.*Leader: 2/s,
+    /Docker Compose.*clients\.md.*loss\.(?:ko\.)?svg.*Node.*npm start.*broker stop 1.*--describe.*Leader: 2/s,
   );
   expect(firstScreen.join('\n')).not.toMatch(/elr|kraft/i);
   const tour = page === 'README.md' ? 'npm start' : 'npm start -- --lang ko';
@@ -24,21 +24,25 @@ test.each(['README.md', 'README.ko.md'])('the first 30 lines of %s start the pro
 });
 
 test.each(['README.md', 'README.ko.md'])(
-  '%s shows the three uses, the course and the installation before tolerance',
+  '%s shows the limits after the first example, and then the three uses, the course and the installation',
   (page) => {
-    const [beforeTolerance] = read(page).match(/^.*?kafka-lab tolerance/s);
-    expect(beforeTolerance).toMatch(
-      /npm start.*Leader: none.*1 lost.*none of these lost.*lab test.*toMatchSnapshot.*kafka-lab learn.*--global/s,
+    expect(read(page)).toMatch(
+      /npm start.*Leader: 2.*macOS.*Leader: none.*undo.*kafka-lab test.*kafka-lab learn.*--global.*toMatchSnapshot/s,
     );
   },
 );
 
 testConsoleBlocks(sandbox, ['README.md']);
 
-test('the Korean README has the same commands and output', () => {
+test('the console blocks of README.ko.md show the real output in Korean', () => {
+  // Under its own name, the file would count as a translation with English output.
+  writeFileSync(join(sandbox.folder, 'korean.md'), read('README.ko.md'));
+  const answer = sandbox.run('kafka-lab lab run korean.md --yes --shell --strict');
+  expect(answer, answer.stdout).toMatchObject({ stderr: '', exitCode: 0 });
+});
+
+test('the Korean README has the same commands', () => {
   expect(linesOf('README.ko.md').map((line) => line.replace(/(?: --)? --lang ko/, ''))).toEqual(linesOf('README.md'));
-  const fencedBlocks = (readme) => read(readme).match(/```console[^`]*```/g);
-  expect(fencedBlocks('README.ko.md')).toEqual(fencedBlocks('README.md'));
 });
 
 test('nothing recommends npx for kafka-lab, which would rebuild a checkout or ask the registry for it', () => {

@@ -5,7 +5,7 @@ import { tokensOf } from './pageExamples';
 const table = tokensOf('README.ko.md').find(({ header }) => header?.[0].text === '주제');
 const rows = table.rows.map((cells) => cells.map(({ text }) => text.replaceAll('`', '')));
 
-test('the Korean README has the subjects of study notes', () => expect(rows).toHaveLength(17));
+test('the Korean README has its table of subjects', () => expect(rows).toHaveLength(17));
 
 test.each(rows)('%s leads to lab %s in %s, and explain knows it', async (subject, lab, profile, word) => {
   const user = new User();

@@ -1,18 +1,20 @@
 // npm run pictures: makes the pictures of the site and of the terminals. It needs a build, chromium, tmux and a
 // font with Hangul.
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
 import { writeSite } from '../../scripts/site/writeSite.mjs';
+import { animation } from './animation.mjs';
 
 const project = resolve(import.meta.dirname, '../..');
 const folder = mkdtempSync(join(tmpdir(), 'kafka-lab-pictures-'));
 const env = { ...process.env, KAFKA_LAB_HOME: join(folder, 'home') };
 const tool = (name) => join(folder, name);
-for (const name of ['kafka-lab', 'kafka-topics']) symlinkSync(join(project, 'bin/kafka-lab.cjs'), tool(name));
+for (const name of ['kafka-lab', 'kafka-topics', 'kafka-leader-election'])
+  symlinkSync(join(project, 'bin/kafka-lab.cjs'), tool(name));
 const run = (line) => {
   const [name, ...argv] = line.split(' ');
   execFileSync(process.execPath, [tool(name), ...argv], { env });
@@ -65,17 +67,30 @@ await type('kafka-lab clock advance 20s');
 await type('kafka-topics --bootstrap-server localhost:9092 --describe --topic orders | cut -f 2-');
 await photographTerminal('terminal.png', ['0.0', '0.1']);
 
+const orders = '--bootstrap-server localhost:9094 --topic orders';
 for (const [name, locale] of [
-  ['failover.png', 'C.UTF-8'],
-  ['failover.ko.png', 'ko_KR.UTF-8'],
+  ['loss.svg', 'C.UTF-8'],
+  ['loss.ko.svg', 'ko_KR.UTF-8'],
 ]) {
-  run('kafka-lab init --profile 2.8-zk --seed 7 --clock script --force');
+  run('kafka-lab init --profile 2.8-zk --clock manual --force');
+  run(`kafka-topics ${orders} --create --replica-assignment 1:2:3`);
+  run('kafka-lab broker stop 3');
   await openTerminal(80, 24, `LC_ALL= LANG=${locale}`);
-  await type('kafka-topics --bootstrap-server localhost:9092 --create --topic orders \\');
-  await type('  --replica-assignment 1:2:3');
-  await type('kafka-lab produce orders paid');
-  await type('kafka-lab broker stop 1');
-  await photographTerminal(name, ['0.0']);
+  const frames = [];
+  for (const lines of [
+    ['kafka-lab produce orders paid --acks all'],
+    ['kafka-lab broker stop 2 1'],
+    ['kafka-lab broker start 3'],
+    [`kafka-leader-election ${orders} \\`, '  --partition 0 --election-type unclean'],
+    ['kafka-lab undo'],
+    ['kafka-lab broker start 1 2'],
+  ]) {
+    await type('clear');
+    for (const line of lines) await type(line);
+    frames.push(tmux('capture-pane', '-e', '-p'));
+  }
+  tmux('kill-server');
+  writeFileSync(join(project, 'docs/guide/pictures', name), animation(frames.map(asHtml)));
 }
 await browser.close();
 rmSync(folder, { recursive: true });
