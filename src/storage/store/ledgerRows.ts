@@ -13,17 +13,44 @@ type LedgerRow = BatchRow & { partition: number; record: number; acknowledged: n
  * All batches that were ever written to a topic, sorted by partition, leader epoch and offset. The caller must not
  * write to the database until the iteration has ended, because SQLite would refuse the write.
  */
-export function ledgerRows(view: StateView, topic: Pick<Topic, 'key'>, only?: OffsetRange): Iterable<LedgerRow> {
+export function* ledgerRows(view: StateView, topic: Pick<Topic, 'key'>, only?: OffsetRange): Iterable<LedgerRow> {
   const inRange = only ? 'AND b.partition = ? AND b.last_offset >= ? AND b.base_offset < ?' : '';
   const values = only ? [topic.key, only.partition, only.from, only.to] : [topic.key];
-  return view
+  const rows = view
     .sql(
-      `SELECT b.*, a.base_offset IS NOT NULL AS acknowledged FROM batch b
+      `SELECT b.partition, b.record, a.base_offset IS NOT NULL, b.leader_epoch, b.base_offset, b.last_offset,
+       b.base_timestamp_ms, b.max_timestamp_ms, b.producer_id, b.producer_epoch, b.base_sequence, b.transactional,
+       b.control, b.acks, b.records, b.checksum, b.compression, b.segment, b.position FROM batch b
        LEFT JOIN acknowledged a ON a.topic = b.topic AND a.partition = b.partition AND a.leader_epoch = b.leader_epoch
        AND a.base_offset = b.base_offset
        WHERE b.topic = ? ${inRange} ORDER BY b.partition, b.leader_epoch, b.base_offset`,
     )
-    .iterate(...values) as Iterable<LedgerRow>;
+    .raw()
+    .iterate(...values) as Iterable<unknown[]>;
+  // The driver makes objects much more slowly than arrays.
+  for (const row of rows) {
+    yield {
+      partition: row[0],
+      record: row[1],
+      acknowledged: row[2],
+      leader_epoch: row[3],
+      base_offset: row[4],
+      last_offset: row[5],
+      base_timestamp_ms: row[6],
+      max_timestamp_ms: row[7],
+      producer_id: row[8],
+      producer_epoch: row[9],
+      base_sequence: row[10],
+      transactional: row[11],
+      control: row[12],
+      acks: row[13],
+      records: row[14],
+      checksum: row[15],
+      compression: row[16],
+      segment: row[17],
+      position: row[18],
+    } as LedgerRow;
+  }
 }
 
 export function ledgerBatch(row: LedgerRow): LedgerBatch {

@@ -1,5 +1,6 @@
 import { byRules } from '../../../../base/orderedRules';
 import { parsePartitionName, partitionText } from '../../../../base/protocol/topicPartition';
+import { hasActiveLeader } from '../../../../sim/log/replication';
 import type { Partition } from '../../../../sim/model/cluster';
 import { findPartition } from '../../../../sim/model/findPartition';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
@@ -88,7 +89,10 @@ export function worstAmong(isInScope: (partition: Partition) => boolean): WorstO
       (name) => findPartition(view, parsePartitionName(name)!)!,
     );
     // Next is a partition whose records the obvious fix would lose.
-    const atRisk = startRisks(view, usablePartitions(view).filter(isInScope)).map(({ partition }) => partition);
+    const leaderless = usablePartitions(view).filter((each) => isInScope(each) && !hasActiveLeader(view, each));
+    const isOnlyChoice =
+      symptoms.length === 1 && leaderless.every((each) => partitionText(each) === symptoms[0]!.subject);
+    const atRisk = startRisks(view, isOnlyChoice ? [] : leaderless).map(({ partition }) => partition);
     const [loss] = partitionSymptom(view, [...losing.filter(isInScope), ...atRisk], ['no-leader']);
     if (loss) return symptoms.find(({ subject, kind }) => subject === loss.subject && kind === loss.kind) ?? loss;
     const lasts = ({ subject, kind }: Symptom): boolean =>

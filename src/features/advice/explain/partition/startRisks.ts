@@ -18,16 +18,22 @@ export interface StartRisk {
 }
 
 /** One for each of these partitions that has no working leader and such a broker. */
-export function startRisks(view: StoredCluster, partitions: readonly Partition[]): readonly StartRisk[] {
+export function startRisks(
+  view: StoredCluster,
+  partitions: readonly Partition[],
+  isKnown: (partition: Partition, broker: number) => boolean = () => false,
+): readonly StartRisk[] {
   const risks: StartRisk[] = [];
   for (const partition of view.hasNoLogs() ? [] : partitions.filter((each) => !hasActiveLeader(view, each))) {
     const logs = view.replicaLogs(partition);
     const endOf = (id: number): string => `${logs.get(id)?.endOffset ?? 0} ${logs.get(id)?.lineage.at(-1)?.epoch}`;
     // Equal logs lack nothing, so their records need not be counted.
     if (new Set(partition.replicas.map(endOf)).size === 1) continue;
-    const { lacks } = risksOf(view, partition, /* maxListed */ 0);
     const mayLead = uncleanElectionEnabled(view, partition.topic) ? partition.replicas : leaderCandidates(partition);
-    const broker = mayLead.find((id) => lacks.has(id) && view.node(id)?.process !== 'running');
+    const unknown = mayLead.filter((id) => view.node(id)?.process !== 'running' && !isKnown(partition, id));
+    if (unknown.length === 0) continue;
+    const { lacks } = risksOf(view, partition, /* maxListed */ 0);
+    const broker = unknown.find((id) => lacks.has(id));
     if (broker !== undefined) risks.push({ partition, broker, records: lacks.get(broker)! });
   }
   return risks;
@@ -39,12 +45,12 @@ export function startRiskNotes(
   partitions: readonly Partition[],
   diagnoses: readonly Diagnosis[],
 ): readonly Phrase[] {
-  const isPriced = ({ partition, broker }: StartRisk): boolean =>
+  const isPriced = (partition: Partition, broker: number): boolean =>
     diagnoses.some(
       ({ subject, repairs }) =>
         subject === partitionText(partition) && repairs.some(({ newLeader }) => newLeader?.leader === broker),
     );
-  const risks = startRisks(view, partitions).filter((each) => !isPriced(each));
+  const risks = startRisks(view, partitions, isPriced);
   return [...groupBy(risks, ({ broker }) => broker)].map(([broker, own]) => {
     const names = own.map(({ partition }) => partitionText(partition));
     const records = own.reduce((sum, each) => sum + each.records, 0);
