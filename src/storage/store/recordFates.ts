@@ -145,7 +145,7 @@ export function* fateRuns(view: StateView, topic: Topic, past: TopicPast, partit
     const first = header && stateAt(batch.baseOffset);
     // Without a compaction, the state changes only at the start, the end or the high watermark of a log.
     if (first && isAlike(first, stateAt(batch.lastOffset))) {
-      yield { ...first, firstOffset: batch.baseOffset, count: batch.recordCount };
+      yield Object.assign(first, { firstOffset: batch.baseOffset, count: batch.recordCount });
       continue;
     }
     let run: FateRun | undefined;
@@ -176,7 +176,8 @@ function isAlike(one: RecordState, other: RecordState): boolean {
   return (
     one.fate === other.fate &&
     one.removedBy?.record === other.removedBy?.record &&
-    one.heldBy.join() === other.heldBy.join()
+    one.heldBy.length === other.heldBy.length &&
+    one.heldBy.every((id, index) => id === other.heldBy[index])
   );
 }
 
