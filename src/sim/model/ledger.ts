@@ -141,6 +141,8 @@ export interface Ledger {
   fates(topic: Topic, only?: OffsetRange): Iterable<RecordWithFate>;
   /** Like `fates`, but much faster after a load, because it does not make the records. @throws DamagedRecords */
   fateRuns(topic: Topic, partition?: number): Iterable<FateRun>;
+  /** Like `fateRuns` without `lostBy` and `vanishedBy`, which need the whole history. @throws DamagedRecords */
+  runsWithoutCauses(topic: Topic, partition: number): Iterable<FateRun>;
   /** The records of a run. @throws DamagedRecords */
   recordsOf(run: FateRun): readonly RecordWithFate[];
   refusedWrites(topic: Topic): Iterable<RefusedWrite>;

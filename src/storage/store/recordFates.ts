@@ -56,7 +56,7 @@ class RecordClassifier {
   }
 
   /** Returns a function that decides the state of each record of this batch. */
-  statesOf(batch: LedgerBatch): (offset: number) => RecordState {
+  statesOf(batch: LedgerBatch, findsCauses = true): (offset: number) => RecordState {
     const { partition } = this;
     const remaining = this.remaining(batch);
     const log = this.logs.logOf(batch);
@@ -67,7 +67,7 @@ class RecordClassifier {
     return (offset) => {
       const { fate, removedBy } = this.fate(batch, log, offset, remaining, end);
       const isVanished = hasVanished({ fate, batch });
-      if (fate === 'lost' || isVanished) loss ??= this.past.losses().causeOf(end?.lostCommit ?? batch);
+      if (findsCauses && (fate === 'lost' || isVanished)) loss ??= this.past.losses().causeOf(end?.lostCommit ?? batch);
       const lostBy = fate === 'lost' ? loss : undefined;
       const heldBy = this.holders(batch, offset, remaining);
       const vanishedBy = isVanished ? loss : undefined;
@@ -136,12 +136,18 @@ export function* recordFates(
 }
 
 /** See `Ledger.fateRuns`. */
-export function* fateRuns(view: StateView, topic: Topic, past: TopicPast, partition?: number): Iterable<FateRun> {
+export function* fateRuns(
+  view: StateView,
+  topic: Topic,
+  past: TopicPast,
+  partition?: number,
+  findsCauses = true,
+): Iterable<FateRun> {
   const only = partition === undefined ? undefined : { partition, from: 0, to: Number.MAX_SAFE_INTEGER };
   for (const [row, classifier] of classifiedRows(view, topic, past, only)) {
     const header = classifier.isCleaned ? undefined : sealedHeader(row);
     const batch = header ?? ledgerBatch(row);
-    const stateAt = classifier.statesOf(batch);
+    const stateAt = classifier.statesOf(batch, findsCauses);
     const first = header && stateAt(batch.baseOffset);
     // Without a compaction, the state changes only at the start, the end or the high watermark of a log.
     if (first && isAlike(first, stateAt(batch.lastOffset))) {

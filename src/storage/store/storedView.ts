@@ -68,6 +68,8 @@ export class StoredView extends StateView implements StoredCluster {
   readonly ledger: Ledger = {
     fates: (topic, only) => recordFates(this, topic, this.pastOf(topic), only),
     fateRuns: (topic, partition) => fateRuns(this, topic, this.pastOf(topic), partition),
+    runsWithoutCauses: (topic, partition) =>
+      fateRuns(this, topic, this.pastOf(topic), partition, /* findsCauses */ false),
     recordsOf: (run) => recordsOfRun(this, run),
     refusedWrites: (topic) => refusedWrites(this, topic),
     retryEffects: (topic) => retryEffects(this, topic),

@@ -10,7 +10,7 @@ export function lostCopiesIn(view: StoredCluster, names: Iterable<string>): Lost
   const copies = new Map(Array.from(names, (name) => [name, { held: new RecordSet(), gone: new RecordSet() }]));
   for (const [name, { held, gone }] of copies) {
     const { topic, partition } = parsePartitionName(name)!;
-    for (const run of view.ledger.fateRuns(view.topic(topic)!, partition)) {
+    for (const run of view.ledger.runsWithoutCauses(view.topic(topic)!, partition)) {
       if (run.fate === 'lost') (run.heldBy.length > 0 ? held : gone).add(run);
     }
   }

@@ -32,7 +32,7 @@ function isGone({ fate }: FateRun): boolean {
 }
 
 function runsOf(view: StoredCluster, { topic, partition }: Partition): Iterable<FateRun> {
-  return view.ledger.fateRuns(view.topic(topic)!, partition);
+  return view.ledger.runsWithoutCauses(view.topic(topic)!, partition);
 }
 
 export function risksOf(view: StoredCluster, partition: Partition, maxListed: number): Risks {
