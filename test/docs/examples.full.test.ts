@@ -1,5 +1,8 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { stripVTControlCharacters } from 'node:util';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { hasScript } from '../machine';
 import { projectFolder, Sandbox } from '../process/sandbox';
 import { namesIn } from '../projectFiles';
 import { coreGuides, testConsoleBlocks } from './consoleBlocks';
@@ -39,6 +42,29 @@ testConsoleBlocks(
     (page) =>
       !coreGuides.includes(page) && !page.endsWith('.ko.md') && tokensOf(page).some(({ lang }) => lang === 'console'),
   ),
+);
+
+testConsoleBlocks(sandbox, ['docs/reference/views.md']);
+
+// A console block runs without a terminal, so it cannot show a hint, a change report or a view that fits a window.
+test.runIf(hasScript).each(['docs/reference/hints.md', 'docs/reference/views.md'])(
+  'the text blocks of %s show the real output on a terminal (vitest --update writes it)',
+  async (page) => {
+    const terminal = new Sandbox();
+    onTestFinished(() => terminal.remove());
+    const path = join(projectFolder, page);
+    const parts = readFileSync(path, 'utf8').split(/(?<=^```text\n)(\$ .*?)(?=^```$)/ms);
+    expect(parts.length).toBeGreaterThan(1);
+    for (let index = 1; index < parts.length; index += 2) {
+      const commands = parts[index].match(/(?<=^\$ ).*/gm);
+      parts[index] = '';
+      for (const command of commands) {
+        const output = await terminal.onTerminal(`stty cols 80 rows 24; ${command}`, [], { NO_COLOR: '1' });
+        parts[index] += `$ ${command}\n${stripVTControlCharacters(output)}`;
+      }
+    }
+    await expect(parts.join('')).toMatchFileSnapshot(path);
+  },
 );
 
 test('each example of docs/guide/losing-records.md works alone', () => {
