@@ -1,4 +1,5 @@
 import type { Sentence } from './korean/sentences';
+import { shellText } from './shell';
 
 /**
  * A text that can be translated: either a string that is the same in all languages, or an English sentence followed by
@@ -130,12 +131,25 @@ export function joinPhrases(
 export type Change = 'recovery' | 'outage';
 
 /** JSON omits a property of an array, so a stored message has no offer. */
-type MessageWithOffer = Message & { readonly offer?: Change };
+type MessageWithOffer = Message & { readonly offer?: Change; readonly argv?: readonly string[] };
 
-/** Marks a command, or a message that offers one. If it offers both changes, mark it as an `outage`. */
+/** Marks a text that offers a command which no trial can run, such as one of docker or one with a placeholder. */
 export function offering(offer: Change, text: Phrase): Message {
   const message: Message = typeof text === 'string' ? verbatim(text) : [...text];
   return Object.assign(message, { offer });
+}
+
+/**
+ * A command of kafka-lab that a text offers. It keeps its arguments, so that a trial can run it.
+ * @param quote quotes the words for the user's shell
+ */
+export function offeredCommand(
+  offer: Change,
+  words: readonly (string | number)[],
+  quote: (words: readonly string[]) => string = shellText,
+): Message {
+  const argv = words.map(String);
+  return Object.assign(offering(offer, quote(['kafka-lab', ...argv])), { argv });
 }
 
 /** The phrases that `offering` has marked, among these and their values. */

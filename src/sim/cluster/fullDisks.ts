@@ -1,4 +1,4 @@
-import { type Message, offering } from '../../base/text/phrase';
+import { type Message, offeredCommand } from '../../base/text/phrase';
 import type { ClusterNode, PartitionKey } from '../model/cluster';
 import { allDirsOf, logDirsOf, metadataDirOf } from '../model/logDirs';
 import { faultRecord } from '../model/records';
@@ -55,5 +55,6 @@ export function fullDiskProblem(view: ClusterView, broker: ClusterNode): Message
   const dir = fullDirs.find((each) => needsRecovery(each) && hasLogs(view, broker, each));
   return dir === undefined
     ? undefined
-    : offering('recovery', ['{0} is full. Free some space: kafka-lab fault clear {1}', dir, broker.id]);
+    : // The id is for the sentence that a drill prints instead.
+      ['{0} is full. Free some space: {2}', dir, broker.id, offeredCommand('recovery', ['fault', 'clear', broker.id])];
 }

@@ -1,4 +1,4 @@
-import { type Message, nodePhrase, offering, verbatim } from '../../base/text/phrase';
+import { type Message, nodePhrase, offeredCommand, offering, verbatim } from '../../base/text/phrase';
 import { shellLine } from '../../base/text/shell';
 import type { ClusterNode } from '../model/cluster';
 import { controllerProfile } from '../model/controllerProfile';
@@ -46,17 +46,17 @@ const wrongState = (
 /** Starts a node's process. A broker registers later, in a due event. */
 export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
   if (node.process === 'paused')
-    return refused(
-      offering('recovery', [
-        '{0} is frozen, not stopped: kafka-lab fault resume {1}',
-        nodePhrase(node.role, node.id),
-        node.id,
-      ]),
-    );
+    return refused([
+      '{0} is frozen, not stopped: {1}',
+      nodePhrase(node.role, node.id),
+      offeredCommand('recovery', ['fault', 'resume', node.id]),
+    ]);
   if (stoppingSinceMs(turn, node.id) !== undefined)
-    return refused(
-      offering('outage', ['broker {0} is still shutting down. To end it now: kafka-lab broker kill {0}', node.id]),
-    );
+    return refused([
+      'broker {0} is still shutting down. To end it now: {1}',
+      node.id,
+      offeredCommand('outage', ['broker', 'kill', node.id]),
+    ]);
   if (node.process === 'running') return wrongState(node, 'already running');
   const cannotStart = (reason: Message, failure?: StartFailure) =>
     refused(['{0} cannot start: {1}', nodePhrase(node.role, node.id), reason], failure);
@@ -75,11 +75,14 @@ export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
   const dirsError = failedDirsProblem(turn, node);
   if (dirsError)
     return cannotStart(
-      offering('recovery', [
-        '{0}. Repair the disk: kafka-lab fault clear {1}. Or give up its records: kafka-lab fault lose-disk {1}',
+      [
+        '{0}. Repair the disk: {2}. Or give up its records: {3}',
         dirsError,
+        // For the sentence that a drill prints instead
         node.id,
-      ]),
+        offeredCommand('recovery', ['fault', 'clear', node.id]),
+        offeredCommand('recovery', ['fault', 'lose-disk', node.id]),
+      ],
       { reason: 'failed-dirs' },
     );
   const storageError = storageProblem(turn, node);
@@ -110,12 +113,11 @@ function takenIdRefusal(view: ClusterView, node: ClusterNode): Refusal | undefin
 /** Refuses a second process with a broker's id. If its registration would conflict, the message is Kafka's. */
 export function startDuplicate(turn: Turn, node: ClusterNode): Refusal {
   if (!isConsideredAlive(node))
-    return refused(
-      offering('recovery', [
-        'broker {0} has no session to conflict with. Start it: kafka-lab broker start {0}',
-        node.id,
-      ]),
-    );
+    return refused([
+      'broker {0} has no session to conflict with. Start it: {1}',
+      node.id,
+      offeredCommand('recovery', ['broker', 'start', node.id]),
+    ]);
   if (!turn.controller.sessions.canOpenAndEndSessions(turn) || node.sessionCutSinceMs !== undefined)
     return refused(['the second broker {0} waits: no controller is available for its registration', node.id]);
   return refused(verbatim(controllerProfile(turn).messages.duplicateBroker(node.id)), { reason: 'id-taken' });
@@ -127,13 +129,12 @@ export function startDuplicate(turn: Turn, node: ClusterNode): Refusal {
  */
 export function stopNode(turn: Turn, node: ClusterNode): Refusal | undefined {
   if (node.process === 'paused')
-    return refused(
-      offering('outage', [
-        '{0} is frozen and does not react to SIGTERM: kafka-lab fault resume {1}, or kafka-lab broker kill {1}',
-        nodePhrase(node.role, node.id),
-        node.id,
-      ]),
-    );
+    return refused([
+      '{0} is frozen and does not react to SIGTERM: {1}, or {2}',
+      nodePhrase(node.role, node.id),
+      offeredCommand('recovery', ['fault', 'resume', node.id]),
+      offeredCommand('outage', ['broker', 'kill', node.id]),
+    ]);
   if (node.process !== 'running') return refuseEnd(turn, node);
   if (shutdownWaitMs(turn, node) === 0) turn.controller.sessions.shutDown(turn, node);
   else if (stoppingSinceMs(turn, node.id) === undefined)

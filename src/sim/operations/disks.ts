@@ -1,5 +1,4 @@
-import { nodePhrase, offering } from '../../base/text/phrase';
-import { shellLine } from '../../base/text/shell';
+import { nodePhrase, offeredCommand } from '../../base/text/phrase';
 import type { SimulatedDir } from '../cluster/disks/tree';
 import { dirsWithFault, endDirFaults } from '../cluster/fullDisks';
 import { cancelMovesOfDir, failDir } from '../cluster/replicaDirs';
@@ -23,12 +22,11 @@ export function loseDisk(turn: Turn, id: number, { dir: typedDir, unformatted }:
     ]);
   if (hasProcess(broker)) {
     if (dir === undefined || unformatted)
-      throw new RefusedOperation(
-        offering('outage', [
-          'Broker {0} is running. Kill it first, then take its disk away: kafka-lab broker kill {0}',
-          id,
-        ]),
-      );
+      throw new RefusedOperation([
+        'Broker {0} is running. Kill it first, then take its disk away: {1}',
+        id,
+        offeredCommand('outage', ['broker', 'kill', id]),
+      ]);
     if (turn.failedDirs(id).has(dir)) throw new RefusedOperation(['{0} of broker {1} has failed already', dir, id]);
     failDir(turn, broker, dir);
     return;
@@ -60,7 +58,7 @@ export function removeKafkaDirs(turn: Turn, dirs: readonly SimulatedDir[]): void
 function removeDirsOf(turn: Turn, node: ClusterNode, paths: readonly string[]): void {
   const { id, role } = node;
   if (hasProcess(node)) {
-    const stop = offering('outage', shellLine`kafka-lab ${role === 'controller' ? 'controller' : 'broker'} stop ${id}`);
+    const stop = offeredCommand('outage', [role === 'controller' ? 'controller' : 'broker', 'stop', id]);
     throw new RefusedOperation(['{0} is running, and uses {1}. First run: {2}', nodePhrase(role, id), paths[0]!, stop]);
   }
   const isUnformatted = metadataDirOf(node) !== undefined;

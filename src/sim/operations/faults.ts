@@ -1,5 +1,5 @@
 import type { TopicPartition } from '../../base/protocol/topicPartition';
-import { type Message, offering } from '../../base/text/phrase';
+import { type Message, offeredCommand } from '../../base/text/phrase';
 import { type FaultOf, type FaultReaders, parseFault, readFault } from '../model/faults';
 import { hasProcess } from '../model/liveness';
 import { faultRecord } from '../model/records';
@@ -104,11 +104,13 @@ function isRunningOn(turn: Turn, fault: FaultOf<'failed-dir' | 'offline-dir'>): 
 function unrepairedDirProblem(turn: Turn, ids: readonly number[]): Message | undefined {
   for (const fault of turn.faults().map(parseFault)) {
     if (fault.kind !== 'failed-dir' || !isSelected(ids, fault.broker)) continue;
-    return offering('outage', [
-      'broker {0} does not check {1} again while it runs: kafka-lab broker stop {0}, then kafka-lab fault clear {0}',
+    return [
+      'broker {0} does not check {1} again while it runs: {2}, then {3}',
       fault.broker,
       fault.dir,
-    ]);
+      offeredCommand('outage', ['broker', 'stop', fault.broker]),
+      offeredCommand('recovery', ['fault', 'clear', fault.broker]),
+    ];
   }
   return undefined;
 }

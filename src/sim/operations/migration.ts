@@ -1,7 +1,7 @@
 import { hasOldEffect } from '../../base/oldEffects';
 import type { ProfileId } from '../../base/profiles/profile';
 import { profiles } from '../../base/profiles/profiles';
-import { offering } from '../../base/text/phrase';
+import { offeredCommand } from '../../base/text/phrase';
 import { shellLine } from '../../base/text/shell';
 import type { Waiting } from '../../base/waiting';
 import { withoutWait } from '../../base/waiting';
@@ -86,12 +86,10 @@ const enterPhaseActions: Readonly<
     session.change(migration.cause, (turn) => {
       const firstRunning = turn.nodes().find((node) => isController(node) && node.process === 'running');
       if (!firstRunning)
-        throw new RefusedOperation(
-          offering('recovery', [
-            'No KRaft controller is running. Start one: kafka-lab controller start {0}',
-            turn.nodes().find(isController)!.id,
-          ]),
-        );
+        throw new RefusedOperation([
+          'No KRaft controller is running. Start one: {0}',
+          offeredCommand('recovery', ['controller', 'start', turn.nodes().find(isController)!.id]),
+        ]);
       takeOver(turn, firstRunning.id); // It becomes the active controller, and copies the metadata from ZooKeeper.
     });
     return withoutWait(undefined);
@@ -208,11 +206,10 @@ function* restart(
 function requireNoCutLinks(session: MigratingCluster): void {
   // Cuts from the clients are allowed. So is a cut with `affectedPeer`, which simulates a wrong advertised address.
   if (session.read((view) => view.cuts().some(({ other, affectedPeer }) => other !== 'clients' && !affectedPeer)))
-    throw new RefusedOperation(
-      offering('recovery', [
-        'The migration needs links between all nodes and to ZooKeeper. Repair the links: kafka-lab fault clear',
-      ]),
-    );
+    throw new RefusedOperation([
+      'The migration needs links between all nodes and to ZooKeeper. Repair the links: {0}',
+      offeredCommand('recovery', ['fault', 'clear']),
+    ]);
 }
 
 function requireUsableZooKeeper(view: ClusterView): void {
@@ -220,9 +217,9 @@ function requireUsableZooKeeper(view: ClusterView): void {
     throw new RefusedOperation(['ZooKeeper has lost its data, so there is nothing to migrate']);
   const process = zooKeeperProcess(view);
   if (process !== 'running' && !hasOldEffect(view, 'zooKeeperCannotFail')) {
-    const command = offering(
+    const command = offeredCommand(
       'recovery',
-      process === 'paused' ? 'kafka-lab fault resume zookeeper' : 'kafka-lab zookeeper start',
+      process === 'paused' ? ['fault', 'resume', 'zookeeper'] : ['zookeeper', 'start'],
     );
     throw new RefusedOperation(['The migration needs ZooKeeper. First run: {0}', command]);
   }

@@ -1,5 +1,5 @@
 import { settingIn } from '../../base/profiles/settingValues';
-import { type Message, offering } from '../../base/text/phrase';
+import { type Message, offeredCommand } from '../../base/text/phrase';
 import { shellLine } from '../../base/text/shell';
 import type { Waiting } from '../../base/waiting';
 import { checkServerProperties } from '../cluster/configs/checkServerProperties';
@@ -216,12 +216,11 @@ export function startWithConfigs(
 ): Refusal | undefined {
   const { id } = broker;
   if (broker.process === 'running')
-    throw new RefusedOperation(
-      offering('outage', [
-        'broker {0} reads server.properties only when it starts. Stop it first: kafka-lab broker stop {0}',
-        id,
-      ]),
-    );
+    throw new RefusedOperation([
+      'broker {0} reads server.properties only when it starts. Stop it first: {1}',
+      id,
+      offeredCommand('outage', ['broker', 'stop', id]),
+    ]);
   return startNode(turn, withConfigs(turn, broker, changes));
 }
 

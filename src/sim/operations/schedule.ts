@@ -1,4 +1,4 @@
-import { type Message, offering } from '../../base/text/phrase';
+import { type Message, offeredCommand } from '../../base/text/phrase';
 import type { Action, ScheduledAction } from '../model/actions';
 import type { Turn } from '../model/turn';
 import { nodeIdsOf, requireTargets, runAction } from './actions';
@@ -16,12 +16,11 @@ export function scheduleAction(turn: Turn, planned: Omit<ScheduledAction, 'id'>)
   requireTargets(turn, planned.action);
   const pending = turn.scheduledActions().filter(({ problem }) => !problem);
   if (pending.length >= maxPending)
-    throw new RefusedOperation(
-      offering('recovery', [
-        '{0} actions are pending already. Cancel them: kafka-lab fault clear --pending',
-        maxPending,
-      ]),
-    );
+    throw new RefusedOperation([
+      '{0} actions are pending already. Cancel them: {1}',
+      maxPending,
+      offeredCommand('recovery', ['fault', 'clear', '--pending']),
+    ]);
   for (const scheduled of turn.scheduledActions()) if (scheduled.problem) removeAction(turn, scheduled);
   turn.emit({ type: 'ScheduledActionRecord', state: 'pending', scheduled: { id: turn.nextOffset(), ...planned } });
   return pending.some(({ atMs }) => atMs <= planned.atMs) ? undefined : refusalOf(turn, planned.action)?.phrase;

@@ -1,5 +1,5 @@
 import { hasOldEffect } from '../../base/oldEffects';
-import { type Message, offering } from '../../base/text/phrase';
+import { type Message, offeredCommand, offering } from '../../base/text/phrase';
 import { isZooKeeper, updateContainer } from '../cluster/containers/storedProject';
 import { withoutZooKeeperDir, zooKeeperDirs, zooKeeperDirsMeta } from '../cluster/zookeeper/dataDirs';
 import { loseZooKeeperData } from '../cluster/zookeeper/dataLoss';
@@ -73,8 +73,12 @@ function stateProblem(process: ProcessState, change: ZooKeeperChange): Message |
   if (!hasProcess({ process })) return needsProcess ? ['{0} is not running', name] : undefined;
   if (change === 'kill') return undefined;
   if (change === 'lose-disk')
-    return offering('outage', ['ZooKeeper uses its disk. Kill it first: kafka-lab zookeeper kill']);
+    return ['ZooKeeper uses its disk. Kill it first: {0}', offeredCommand('outage', ['zookeeper', 'kill'])];
   if (process === 'paused')
-    return offering('outage', ['ZooKeeper is frozen: kafka-lab fault resume zookeeper, or kafka-lab zookeeper kill']);
+    return [
+      'ZooKeeper is frozen: {0}, or {1}',
+      offeredCommand('recovery', ['fault', 'resume', 'zookeeper']),
+      offeredCommand('outage', ['zookeeper', 'kill']),
+    ];
   return change === 'start' ? ['{0} is already running', name] : undefined;
 }

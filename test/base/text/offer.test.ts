@@ -1,7 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type Message, offeredChange, offering } from '../../../src/base/text/phrase';
+import {
+  english,
+  type Message,
+  offeredChange,
+  offeredCommand,
+  offering,
+  offersIn,
+} from '../../../src/base/text/phrase';
 import { projectFolder } from '../../process/sandbox';
 import { pathsBelow } from '../../projectFiles';
 
@@ -71,13 +78,19 @@ test('an offer is found inside other phrases, whatever its words are', () => {
   expect(offeredChange(['Stopped by: kafka-lab broker stop 1'])).toBeUndefined();
 });
 
+test('an offered command keeps its arguments, whatever characters they have', () => {
+  const text: Message = ['Let that time pass: {0}', offeredCommand('recovery', ['clock', 'advance', '4.5s'])];
+  expect(english(text)).toBe('Let that time pass: kafka-lab clock advance 4.5s');
+  expect(offersIn([text]).map(({ argv }) => argv)).toEqual([['clock', 'advance', '4.5s']]);
+});
+
 test('an offer does not change a stored message', () => {
   const message: Message = ['broker {0}', 1];
   expect(JSON.stringify(offering('outage', message))).toBe('["broker {0}",1]');
   expect(offeredChange([message])).toBeUndefined();
 });
 
-test('a text that offers a start, a stop or a wait is marked with `offering`', () => {
+test('a text that offers a start, a stop or a wait is marked with `offeredCommand` or `offering`', () => {
   const madeUp = ["['Just run kafka-lab settle']", "offering('recovery', ['Try kafka-lab broker kill {0}', id])"];
   expect(bareOffers(madeUp.join('\n'))).toEqual(madeUp);
   const found = pathsBelow(join(projectFolder, 'src'))

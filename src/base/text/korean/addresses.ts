@@ -36,7 +36,7 @@ export const addressSentences = {
     '하트비트가 전달되지 않으므로, 세션이 만료되면 클러스터는 이 브로커가 죽었다고 판단합니다.',
   "It does not get the controller's decisions, so its metadata is old or empty.":
     '컨트롤러의 결정을 받지 못하므로 메타데이터가 오래되었거나 비어 있습니다.',
-  'Repair the links: kafka-lab fault clear': '연결 장애 해제: kafka-lab fault clear',
+  'Repair the links: {0}': '연결 장애 해제: {0}',
   'The address is a dynamic setting. Change or delete it with kafka-configs --alter --broker {0}':
     '이 주소는 동적 설정입니다. 다음 명령으로 바꾸거나 삭제하세요: kafka-configs --alter --broker {0}',
   'To change an address, start the broker with another setting:':

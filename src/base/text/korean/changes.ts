@@ -18,8 +18,8 @@ export const changeSentences = {
     '여러 노드가 한 디렉터리를 함께 쓸 수 없으므로 {0}에는 {id}가 들어가야 합니다',
 
   // Brokers and controllers.
-  'broker {0} reads server.properties only when it starts. Stop it first: kafka-lab broker stop {0}':
-    '브로커 {0}{은/는} 시작할 때만 server.properties를 읽습니다. 먼저 종료하세요: kafka-lab broker stop {0}',
+  'broker {0} reads server.properties only when it starts. Stop it first: {1}':
+    '브로커 {0}{은/는} 시작할 때만 server.properties를 읽습니다. 먼저 종료하세요: {1}',
   'kafka-lab cannot change {0} of an existing broker': 'kafka-lab에서는 기존 브로커의 {0} 설정을 바꿀 수 없습니다',
   '{0} is not a setting of brokers. Look for it with: {1}': '{0}{은/는} 브로커 설정이 아닙니다. 찾아보기: {1}',
   'broker {0} cannot start: {1}': '브로커 {0}{을/를} 시작할 수 없습니다: {1}',
@@ -64,12 +64,12 @@ export const changeSentences = {
   'broker {0} needs no kafka-storage format: with ZooKeeper it formats its disk when it starts':
     '브로커 {0}에는 kafka-storage format이 필요 없습니다. ZooKeeper 모드에서는 시작할 때 스스로 디스크를 포맷합니다',
   '{0} of broker {1} has failed already': '브로커 {1}의 {0}{은/는} 이미 고장 났습니다',
-  'broker {0} does not check {1} again while it runs: kafka-lab broker stop {0}, then kafka-lab fault clear {0}':
-    '브로커 {0}{은/는} 실행 중에 {1}{을/를} 다시 확인하지 않습니다. 차례로 실행하세요: kafka-lab broker stop {0}, kafka-lab fault clear {0}',
+  'broker {0} does not check {1} again while it runs: {2}, then {3}':
+    '브로커 {0}{은/는} 실행 중에 {1}{을/를} 다시 확인하지 않습니다. 차례로 실행하세요: {2}, {3}',
   '{0} of broker {1} is full already': '브로커 {1}의 {0}{은/는} 이미 가득 찼습니다',
   'every disk': '모든 디스크',
-  'broker {0} uses {1} again after a restart: kafka-lab broker stop {0}, then kafka-lab broker start {0}':
-    '브로커 {0}{은/는} 재시작해야 {1}{을/를} 다시 사용합니다. 차례로 실행하세요: kafka-lab broker stop {0}, kafka-lab broker start {0}',
+  'broker {0} uses {1} again after a restart: {2}, then {3}':
+    '브로커 {0}{은/는} 재시작해야 {1}{을/를} 다시 사용합니다. 차례로 실행하세요: {2}, {3}',
 
   // undo and redo.
   '1 command': '명령 1개',

@@ -8,8 +8,8 @@ export const checkSentences = {
   'be {0} now': '기대한 상태: {0}',
   'not be {0}': '{0}{이/가} 아니어야 함',
   'be {0} in any order': '기대한 값: {0}, 순서 무관',
-  'unclean election is enabled, but the controller has not checked yet (kafka-lab clock advance 5m)':
-    '언클린 선출이 켜져 있지만 컨트롤러가 아직 확인하지 않음(kafka-lab clock advance 5m)',
+  'unclean election is enabled, but the controller has not checked yet ({0})':
+    '언클린 선출이 켜져 있지만 컨트롤러가 아직 확인하지 않음({0})',
   'be none': '없어야 함',
   'not be none': '있어야 함',
   'include {0}': '{0}{이/가} 포함되어야 함',
@@ -196,13 +196,12 @@ export const checkSentences = {
   '{0} is paused': '{0} 일시 정지됨',
   '{0} is running, but has not joined the cluster yet': '{0}{은/는} 실행 중이지만 아직 클러스터에 참여하지 않음',
   'broker {0} has no replica (the replicas are {1})': '브로커 {0}에는 레플리카가 없음(레플리카: {1})',
-  '{0}, and the cluster has not noticed yet (kafka-lab clock advance 20s)':
-    '{0}, 클러스터는 아직 감지하지 못함(kafka-lab clock advance 20s)',
+  '{0}, and the cluster has not noticed yet ({1})': '{0}, 클러스터는 아직 감지하지 못함({1})',
   'broker {0} is running, and the leader has not removed it from the ISR':
     '브로커 {0}{은/는} 실행 중이고 아직 ISR에서 빠지지 않음',
   'broker {0} left the ISR {1}': '브로커 {0}{이/가} ISR에서 빠짐({1})',
   'broker {0} has not joined the ISR': '브로커 {0}{이/가} 아직 ISR에 들어오지 않음',
-  '{0}, and is catching up (kafka-lab settle)': '{0}, 따라잡는 중(kafka-lab settle)',
+  '{0}, and is catching up ({1})': '{0}, 따라잡는 중({1})',
   '{0}, so a clean election cannot choose it':
     '{0}. 따라서 클린 선출(ISR에서 리더를 고르는 선출)로는 리더가 될 수 없음',
 

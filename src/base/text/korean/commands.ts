@@ -33,8 +33,7 @@ export const commandSentences = {
   'The migration is finished: you cannot go back to ZooKeeper':
     '마이그레이션이 끝났습니다. ZooKeeper로 롤백할 수 없습니다',
   'Nothing to roll back: the migration has not started': '롤백할 것이 없습니다. 마이그레이션을 시작하지 않았습니다',
-  'No KRaft controller is running. Start one: kafka-lab controller start {0}':
-    '실행 중인 KRaft 컨트롤러가 없습니다. 시작하세요: kafka-lab controller start {0}',
+  'No KRaft controller is running. Start one: {0}': '실행 중인 KRaft 컨트롤러가 없습니다. 시작하세요: {0}',
   'Kafka {0} ({1}) has no migration. To try one, run this in an empty folder: kafka-lab init --profile {2}':
     'Kafka {0}({1})에는 마이그레이션이 없습니다. 해 보려면 빈 폴더에서 실행하세요: kafka-lab init --profile {2}',
   'This step restarts nodes one by one, so all nodes must be running. Ids of nodes that are not running: {0}':

@@ -3,7 +3,7 @@ export const diskSentences = {
   '{0} is full': '{0} 디스크가 가득 참',
   '{0} has free space again': '{0}에 여유 공간이 생김',
   '{0} could not write to {1} (No space left on device)': '{0}의 {1} 쓰기 실패(No space left on device)',
-  '{0} has a full disk (kafka-lab fault clear {1})': '{0}의 디스크가 가득 찼습니다(kafka-lab fault clear {1})',
+  '{0} has a full disk ({1})': '{0}의 디스크가 가득 찼습니다({1})',
   'give either ids, or paths without options': 'ID를 지정하거나, 옵션 없이 경로만 지정하세요',
   '{0} is no id of a broker and no simulated directory': '{0}: 브로커 ID도, 시뮬레이션된 디렉터리도 아닙니다',
   'No simulated disk has {0}. The disks are empty':
@@ -28,6 +28,6 @@ export const diskSentences = {
     '{0}: 로그 끝 오프셋은 {1}이고, 디스크에 기록되지 않은 레코드는 없습니다.',
   'On {0}, the log ends at offset {1}, and the disk at {2}. A power failure would remove {3} there.':
     '{0}: 로그 끝 오프셋은 {1}이고, 오프셋 {2}부터는 메모리에만 있습니다. 정전되면 이 레플리카에서 {3}{이/가} 사라집니다.',
-  '{0}. Repair the disk: kafka-lab fault clear {1}. Or give up its records: kafka-lab fault lose-disk {1}':
-    '{0}. 디스크 복구하기: kafka-lab fault clear {1}. 레코드를 포기하고 교체하기: kafka-lab fault lose-disk {1}',
+  '{0}. Repair the disk: {2}. Or give up its records: {3}':
+    '{0}. 디스크 복구하기: {2}. 레코드를 포기하고 교체하기: {3}',
 } as const;

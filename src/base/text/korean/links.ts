@@ -10,8 +10,7 @@ export const linkSentences = {
   '{0} gave up its controlled shutdown': '{0}{이/가} controlled shutdown을 포기함',
   'no controller approves the shutdown of broker {0}, so it keeps running for up to {1} s of cluster time':
     '종료를 승인할 컨트롤러가 없어서 브로커 {0}{은/는} 클러스터 시간으로 최대 {1}초 동안 계속 실행됩니다',
-  'broker {0} is still shutting down. To end it now: kafka-lab broker kill {0}':
-    '브로커 {0}{은/는} 아직 종료 중입니다. 바로 끝내려면: kafka-lab broker kill {0}',
+  'broker {0} is still shutting down. To end it now: {1}': '브로커 {0}{은/는} 아직 종료 중입니다. 바로 끝내려면: {1}',
   '{0} could not register within {1}': '{0}{이/가} {1} 안에 등록하지 못함',
   'broker {0} could not register in time, so its process has exited':
     '브로커 {0}{이/가} 타임아웃 전에 등록하지 못해 프로세스가 종료되었습니다',
@@ -40,8 +39,7 @@ export const linkSentences = {
     '{0}: 연결이 지연되어 리더까지 왕복에 {1} ms가 걸립니다',
   "Broker {0} does not get the controller's decisions (kafka-lab explain broker {0})":
     '브로커 {0}{은/는} 컨트롤러의 결정을 받지 못합니다 (kafka-lab explain broker {0})',
-  'The disk of {0} is full. Free some space: kafka-lab fault clear {1}':
-    '{0}의 디스크가 가득 찼습니다. 공간 확보: kafka-lab fault clear {1}',
-  'The migration needs links between all nodes and to ZooKeeper. Repair the links: kafka-lab fault clear':
-    '마이그레이션하려면 모든 노드와 ZooKeeper가 서로 연결되어 있어야 합니다. 연결 장애 해제: kafka-lab fault clear',
+  'The disk of {0} is full. Free some space: {1}': '{0}의 디스크가 가득 찼습니다. 공간 확보: {1}',
+  'The migration needs links between all nodes and to ZooKeeper. Repair the links: {0}':
+    '마이그레이션하려면 모든 노드와 ZooKeeper가 서로 연결되어 있어야 합니다. 연결 장애 해제: {0}',
 } as const;

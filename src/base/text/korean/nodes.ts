@@ -9,24 +9,22 @@ export const nodeSentences = {
   'Failed at {0}: {1} ({2})': '{0}에 실패: {1} ({2})',
   'More scheduled actions: {0}': '그 밖의 예약 작업: {0}개',
   'The action is scheduled, but it would fail now: {0}': '예약했습니다. 다만 지금 상태로는 실패합니다: {0}',
-  '{0} actions are pending already. Cancel them: kafka-lab fault clear --pending':
-    '이미 작업 {0}개가 예약되어 있습니다. 취소하려면: kafka-lab fault clear --pending',
+  '{0} actions are pending already. Cancel them: {1}': '이미 작업 {0}개가 예약되어 있습니다. 취소하려면: {1}',
   'Write a duration with its unit, at most 365d, such as 500ms, 20s or 5m.':
     '500ms, 20s, 5m처럼 단위를 붙여 쓰세요. 최대 365d입니다.',
   // Starting and stopping.
   '{0} {1}': '{0} {1}',
   '{0} cannot start: {1}': '{0}{을/를} 시작할 수 없습니다: {1}',
-  'broker {0} has no session to conflict with. Start it: kafka-lab broker start {0}':
-    '브로커 {0}에는 충돌할 세션이 없습니다. 먼저 시작하세요: kafka-lab broker start {0}',
+  'broker {0} has no session to conflict with. Start it: {1}':
+    '브로커 {0}에는 충돌할 세션이 없습니다. 먼저 시작하세요: {1}',
   'the second broker {0} waits: no controller is available for its registration':
     '등록을 처리할 컨트롤러가 없어 두 번째 브로커 {0}{이/가} 대기합니다',
-  '{0} is frozen and does not react to SIGTERM: kafka-lab fault resume {1}, or kafka-lab broker kill {1}':
-    '{0}{은/는} 일시 정지 상태여서 SIGTERM에 반응하지 않습니다: kafka-lab fault resume {1} 또는 kafka-lab broker kill {1}',
+  '{0} is frozen and does not react to SIGTERM: {1}, or {2}':
+    '{0}{은/는} 일시 정지 상태여서 SIGTERM에 반응하지 않습니다: {1} 또는 {2}',
   'Replace the disk with an empty one: kafka-lab fault lose-disk {0} --unformatted':
     '빈 디스크로 교체하기: kafka-lab fault lose-disk {0} --unformatted',
   'Format it: {0}, then {1}': '포맷하려면 차례로 실행하세요: {0}, {1}',
-  '{0} is full. Free some space: kafka-lab fault clear {1}':
-    '{0} 디스크가 가득 찼습니다. 공간 확보: kafka-lab fault clear {1}',
+  '{0} is full. Free some space: {2}': '{0} 디스크가 가득 찼습니다. 공간 확보: {2}',
   '{0}, where it keeps the metadata log, has failed': '메타데이터 로그가 있는 {0} 디렉터리가 고장 났습니다',
   'all of its log directories have failed': '모든 로그 디렉터리가 고장 났습니다',
   'a listener needs a port from 1 to 65535, not {0}': '리스너의 포트는 1~65535여야 합니다(현재 {0})',
@@ -87,7 +85,7 @@ export const nodeSentences = {
   // Sessions.
   'its old session still holds /brokers/ids/{0} in ZooKeeper (NodeExists)':
     '이전 세션의 /brokers/ids/{0}{이/가} 아직 ZooKeeper에 남아 있습니다(NodeExists)',
-  'It expires in {0} s: kafka-lab clock advance {0}s': '세션은 {0}초 뒤에 만료됩니다: kafka-lab clock advance {0}s',
+  'It expires in {0} s: {1}': '세션은 {0}초 뒤에 만료됩니다: {1}',
   'broker {0} cannot be unregistered: the controllers have no majority':
     '컨트롤러가 과반수에 못 미쳐 브로커 {0}의 등록을 해제할 수 없습니다',
   'nothing was done for any of the ids': '어느 ID에도 적용하지 않았습니다',

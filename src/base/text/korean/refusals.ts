@@ -15,10 +15,9 @@ export const refusalSentences = {
   '{0} is already frozen': '{0}{은/는} 이미 일시 정지 상태입니다',
   '{0} is not running': '{0}{은/는} 실행 중이 아닙니다',
   '{0} is not frozen': '{0}{은/는} 일시 정지 상태가 아닙니다',
-  '{0} is frozen, not stopped: kafka-lab fault resume {1}':
-    '{0}{은/는} 종료된 것이 아니라 일시 정지 상태입니다. 재개하기: kafka-lab fault resume {1}',
-  'Broker {0} is running. Kill it first, then take its disk away: kafka-lab broker kill {0}':
-    '브로커 {0}{이/가} 실행 중입니다. 빈 디스크로 바꾸려면 먼저 강제 종료하세요: kafka-lab broker kill {0}',
+  '{0} is frozen, not stopped: {1}': '{0}{은/는} 종료된 것이 아니라 일시 정지 상태입니다. 재개하기: {1}',
+  'Broker {0} is running. Kill it first, then take its disk away: {1}':
+    '브로커 {0}{이/가} 실행 중입니다. 빈 디스크로 바꾸려면 먼저 강제 종료하세요: {1}',
   'There is no partition {0}. See: kafka-lab status': '파티션 {0}{이/가} 없습니다. 목록 보기: kafka-lab status',
   'There is no topic {0}. List them with: kafka-topics --bootstrap-server {1} --list':
     '토픽 {0}{이/가} 없습니다. 목록 보기: kafka-topics --bootstrap-server {1} --list',

@@ -1,8 +1,7 @@
 import { durationPhrase, secondsPhrase } from '../../../base/text/durations';
 import type { Sentence } from '../../../base/text/korean/sentences';
-import { countPhrase, offering, type Phrase } from '../../../base/text/phrase';
+import { countPhrase, offeredCommand, type Phrase } from '../../../base/text/phrase';
 import { brokersPhrase } from '../../../sim/story/basicEvents';
-import { suggested } from '../../common/command/hints/suggestedCommand';
 import type { Canvas } from '../../common/command/printing/canvas';
 import { limitedTable, sentenceLines } from './layout';
 import type { Outage } from './outages';
@@ -148,7 +147,7 @@ export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: b
 }
 
 export function resumeText(frozenIds: readonly number[]): Phrase {
-  const command = offering('recovery', suggested`kafka-lab fault resume ${frozenIds}`);
+  const command = offeredCommand('recovery', ['fault', 'resume', ...frozenIds]);
   return ['Some replicas are on frozen brokers. Before the rolling restart, run: {0}', command];
 }
 

@@ -1,5 +1,4 @@
-import { joinPhrases, nodePhrase, offering, type Phrase } from '../../../base/text/phrase';
-import { shellLine } from '../../../base/text/shell';
+import { joinPhrases, nodePhrase, offeredCommand, offering, type Phrase } from '../../../base/text/phrase';
 import { atOnce } from '../../../base/waiting';
 import { voters } from '../../../sim/cluster/kraft/quorum';
 import { killNode, startNode, stopNode } from '../../../sim/cluster/nodes';
@@ -162,7 +161,9 @@ export function restartBrokers(
   if (running.length === 0) {
     const first = session.read((view) => view.nodes().find(isBroker));
     const verb = first?.process === 'paused' ? ['fault', 'resume'] : ['broker', 'start'];
-    const command = offering('recovery', first ? shellLine`kafka-lab ${verb} ${first.id}` : 'kafka-server-start FILE');
+    const command = first
+      ? offeredCommand('recovery', [...verb, first.id])
+      : offering('recovery', 'kafka-server-start FILE');
     throw new CliRefusal(['No broker is running. Start one: {0}', command]);
   }
   const ids = running.map(({ id }) => id).sort((one, other) => one - other);

@@ -1,5 +1,5 @@
 import { partitionText } from '../../../base/protocol/topicPartition';
-import { offering, type Phrase } from '../../../base/text/phrase';
+import { offeredCommand, type Phrase } from '../../../base/text/phrase';
 import { optionValue } from '../../../base/typedCall';
 import { nextExpiryMs } from '../../../sim/cluster/nodes';
 import { isByCommand, isLagCause } from '../../../sim/model/causes';
@@ -62,7 +62,7 @@ export function whyOutOfSync(view: StoredCluster, partition: Partition, ids: rea
       ? ['broker {0} left the ISR {1}', id, afterCause(removal.cause)]
       : ['broker {0} has not joined the ISR', id];
     const isCatchingUp = view.node(id)?.catchUpSinceMs !== null;
-    return isCatchingUp ? offering('recovery', ['{0}, and is catching up (kafka-lab settle)', reason]) : reason;
+    return isCatchingUp ? ['{0}, and is catching up ({1})', reason, offeredCommand('recovery', ['settle'])] : reason;
   });
 }
 
@@ -121,7 +121,11 @@ export function undetectedFailure(view: StoredCluster, id: number): Phrase | und
   if (problem && node && nextExpiryMs(view, node) === null)
     return ['{0}, and no controller is active that could notice it', problem];
   return (
-    problem && offering('recovery', ['{0}, and the cluster has not noticed yet (kafka-lab clock advance 20s)', problem])
+    problem && [
+      '{0}, and the cluster has not noticed yet ({1})',
+      problem,
+      offeredCommand('recovery', ['clock', 'advance', '20s']),
+    ]
   );
 }
 
@@ -132,9 +136,10 @@ export function whyNotLeading(view: StoredCluster, partition: Partition, id: num
     return [['no controller is active that could elect broker {0}', id]];
   if (isWaiting && uncleanElectionEnabled(view, partition.topic))
     return [
-      offering('recovery', [
-        'unclean election is enabled, but the controller has not checked yet (kafka-lab clock advance 5m)',
-      ]),
+      [
+        'unclean election is enabled, but the controller has not checked yet ({0})',
+        offeredCommand('recovery', ['clock', 'advance', '5m']),
+      ],
     ];
   const removal = isWaiting && !partition.isr.includes(id) && lastIsrRemoval(view, partition, id);
   if (removal)

@@ -1,4 +1,4 @@
-import { nodePhrase, offering, type Phrase } from '../../../base/text/phrase';
+import { nodePhrase, offeredCommand, type Phrase } from '../../../base/text/phrase';
 import { dirsWithFault } from '../../../sim/cluster/fullDisks';
 import { unelectableVoters } from '../../../sim/cluster/kraft/quorum';
 import { isByCommand } from '../../../sim/model/causes';
@@ -57,8 +57,8 @@ export function fullDisk(view: ClusterView, node: ClusterNode): Obstacle | undef
 }
 
 export function fullDiskOf(view: ClusterView, id: number): Obstacle {
-  const text = offering('recovery', ['{0} has a full disk (kafka-lab fault clear {1})', nodeName(view, id), id]);
-  return { kind: 'full-disk', nodes: [id], text };
+  const command = offeredCommand('recovery', ['fault', 'clear', id]);
+  return { kind: 'full-disk', nodes: [id], text: ['{0} has a full disk ({1})', nodeName(view, id), command] };
 }
 
 /** Why a running broker has no working session. Undefined if it has one. */

@@ -1,4 +1,4 @@
-import { offering, type Phrase } from '../../../base/text/phrase';
+import { offeredCommand, type Phrase } from '../../../base/text/phrase';
 import { dirsWithFault } from '../../../sim/cluster/fullDisks';
 import type { Action } from '../../../sim/model/actions';
 import type { ClusterView } from '../../../sim/model/turn';
@@ -30,11 +30,13 @@ function restartHints(view: ClusterView): readonly Phrase[] {
     const offline = dirsWithFault(view, 'offline-dir', broker);
     if (offline.length === 0 || dirsWithFault(view, 'full-disk', broker).length > 0) return [];
     return [
-      offering('outage', [
-        'broker {0} uses {1} again after a restart: kafka-lab broker stop {0}, then kafka-lab broker start {0}',
+      [
+        'broker {0} uses {1} again after a restart: {2}, then {3}',
         id,
         offline.join(', '),
-      ]),
+        offeredCommand('outage', ['broker', 'stop', id]),
+        offeredCommand('recovery', ['broker', 'start', id]),
+      ],
     ];
   });
 }

@@ -1,4 +1,4 @@
-import { type Message, offering } from '../../../base/text/phrase';
+import { type Message, offeredCommand } from '../../../base/text/phrase';
 import { runWaiting } from '../../../base/waiting';
 import { fullDiskProblem } from '../../../sim/cluster/fullDisks';
 import { killNode, shutdownWaitMs, startDuplicate, startNode } from '../../../sim/cluster/nodes';
@@ -97,10 +97,11 @@ export function failedStartNotes(view: ClusterView, ids: readonly number[]): rea
 function shutdownNotes(view: ClusterView, ids: readonly number[]): readonly Message[] {
   return stoppingBrokerIds(view, ids).map((id) =>
     shutdownWaitMs(view, view.node(id)!) === Infinity
-      ? offering('outage', [
-          'broker {0} keeps running until ZooKeeper returns. To end it now: kafka-lab broker kill {0}',
+      ? [
+          'broker {0} keeps running until ZooKeeper returns. To end it now: {1}',
           id,
-        ])
+          offeredCommand('outage', ['broker', 'kill', id]),
+        ]
       : [
           'no controller approves the shutdown of broker {0}, so it keeps running for up to {1} s of cluster time',
           id,

@@ -1,4 +1,4 @@
-import { type Message, offering } from '../../../base/text/phrase';
+import { type Message, offeredCommand } from '../../../base/text/phrase';
 import { isNodeId } from '../../../sim/model/nodeIds';
 import { mayShow } from '../../common/activity/mayShow';
 import { suggestedCommand } from '../../common/command/hints/suggestedCommand';
@@ -27,8 +27,6 @@ export function refusedIdsHint(
   const words = argv
     .filter((word) => !list.includes(word) || unusedIds.delete(Number(word)))
     .flatMap((word) => (word === '--all' ? acceptedIds.map(String) : word));
-  return offering(recoveringVerbs.includes(verb) ? 'recovery' : 'outage', [
-    'nothing was done. Without the refused ids: {0}',
-    suggestedCommand(['kafka-lab', ...words]),
-  ]);
+  const change = recoveringVerbs.includes(verb) ? 'recovery' : 'outage';
+  return ['nothing was done. Without the refused ids: {0}', offeredCommand(change, words, suggestedCommand)];
 }

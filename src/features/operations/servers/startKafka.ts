@@ -1,5 +1,5 @@
 import type { JavaException } from '../../../base/jvm/exception';
-import { offering, verbatim } from '../../../base/text/phrase';
+import { offeredCommand, offering, verbatim } from '../../../base/text/phrase';
 import { runWaiting } from '../../../base/waiting';
 import { currentCommand } from '../../../host/process/commandState';
 import { killedExitCode, signalExitCodes } from '../../../host/process/exitCodes';
@@ -129,10 +129,9 @@ function hintAtKill({ cli }: ScriptContext, session: ClusterSession, node: NodeD
 
 function hintAtWait(script: ScriptContext, view: ClusterView, node: NodeDescription): void {
   const seconds = Math.ceil(waitTimeoutMs(view, node, 'zookeeper') / 1000);
-  const command = offering(
-    'recovery',
-    isZooKeeperStopped(view) ? 'zookeeper-server-start FILE' : 'kafka-lab fault resume zookeeper',
-  );
+  const command = isZooKeeperStopped(view)
+    ? offering('recovery', 'zookeeper-server-start FILE')
+    : offeredCommand('recovery', ['fault', 'resume', 'zookeeper']);
   printHint(script, ['the broker exits unless ZooKeeper answers within {0} s: {1}', seconds, command]);
 }
 

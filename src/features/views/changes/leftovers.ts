@@ -1,11 +1,11 @@
 import { byRules } from '../../../base/orderedRules';
-import { offering } from '../../../base/text/phrase';
+import { offeredCommand } from '../../../base/text/phrase';
 import type { ClusterNode } from '../../../sim/model/cluster';
 import { hasProcess, isBroker, isDownWithSession } from '../../../sim/model/liveness';
 import type { ClusterView } from '../../../sim/model/turn';
 import { zooKeeperNotes } from '../../../sim/story/zooKeeperFailure';
 import { faultList, lastingFaults } from '../../common/command/cluster/lastingFaults';
-import { explainCommand, suggested } from '../../common/command/hints/suggestedCommand';
+import { explainCommand } from '../../common/command/hints/suggestedCommand';
 import type { Finding } from './finding';
 import { nodesPhrase } from './nodes';
 import { countOf, firstNameOf, hasChanged, having, isCounted, type PartitionGroup, someOf } from './partitionChanges';
@@ -59,7 +59,7 @@ function nodeLeftovers(view: ClusterView, before: ClusterState): readonly Findin
   ];
   const findings: Finding[] = [];
   if (frozen.length > 0) {
-    const command = offering('recovery', suggested`kafka-lab fault resume ${frozen.map(({ id }) => id)}`);
+    const command = offeredCommand('recovery', ['fault', 'resume', ...frozen.map(({ id }) => id)]);
     findings.push({ text: ['Still frozen: {0}. To resume: {1}', nodesPhrase(frozen), command], tone: 'warning' });
   }
   if (down.length > 0) findings.push({ text: ['Still down: {0}.', nodesPhrase(down)], tone: 'faint' });

@@ -2,7 +2,7 @@ import { byRules } from '../../../base/orderedRules';
 import { partitionText } from '../../../base/protocol/topicPartition';
 import { durationPhrase } from '../../../base/text/durations';
 import type { Sentence } from '../../../base/text/korean/sentences';
-import { offering, type Phrase, somePartitions } from '../../../base/text/phrase';
+import { offeredCommand, type Phrase, somePartitions } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
 import type { DueCause } from '../../../sim/model/causes';
 import { noLeader } from '../../../sim/model/cluster';
@@ -13,7 +13,6 @@ import type { ClusterView, DueEvent } from '../../../sim/model/turn';
 import { reachesBroker } from '../../../sim/model/wrongAddresses';
 import { dueEvents } from '../../../sim/timers/dueEvents';
 import type { ClockMode } from '../../../storage/sessions/clock';
-import { suggested } from '../../common/command/hints/suggestedCommand';
 import { hangingFollowers } from '../../common/obstacles/blockedWrites';
 import type { Finding } from './finding';
 import { nodesPhrase } from './nodes';
@@ -107,8 +106,8 @@ function heldPartitions(view: ClusterView, brokers: readonly { readonly id: numb
 }
 
 function waitAdvice(waitMs: number | undefined, clockMode: ClockMode): Phrase {
-  if (waitMs === undefined) return ['Wait for its end: {0}', offering('recovery', 'kafka-lab settle')];
-  const command = offering('recovery', suggested`kafka-lab clock advance ${waitMs / 1000}s`);
+  if (waitMs === undefined) return ['Wait for its end: {0}', offeredCommand('recovery', ['settle'])];
+  const command = offeredCommand('recovery', ['clock', 'advance', `${waitMs / 1000}s`]);
   return clockMode === 'live'
     ? ['Wait {0}, or skip that time: {1}', durationPhrase(waitMs), command]
     : ['Let that time pass: {0}', command];

@@ -1,7 +1,7 @@
 import { hasOldEffect } from '../../../base/oldEffects';
 import type { NumberSetting } from '../../../base/profiles/settingValues';
 import { failure } from '../../../base/protocol/errors';
-import { type Message, offering } from '../../../base/text/phrase';
+import { type Message, offeredCommand } from '../../../base/text/phrase';
 import { type ClusterNode, noLeader } from '../../model/cluster';
 import { brokerConfigText, brokerSetting } from '../../model/effectiveConfig';
 import { isLinked, reachesController } from '../../model/linkedNodes';
@@ -121,7 +121,11 @@ export function znodeExpiryMs(view: ClusterView, broker: ClusterNode): number {
 export function znodeProblem(view: ClusterView, broker: ClusterNode): Message {
   const remainingSeconds = Math.ceil((znodeExpiryMs(view, broker) - view.nowMs) / 1000);
   const reason: Message = ['its old session still holds /brokers/ids/{0} in ZooKeeper (NodeExists)', broker.id];
-  const advice: Message = offering('recovery', ['It expires in {0} s: kafka-lab clock advance {0}s', remainingSeconds]);
+  const advice: Message = [
+    'It expires in {0} s: {1}',
+    remainingSeconds,
+    offeredCommand('recovery', ['clock', 'advance', `${remainingSeconds}s`]),
+  ];
   return ['broker {0} cannot start: {1}', broker.id, ['{0}. {1}', reason, advice]];
 }
 

@@ -1,6 +1,6 @@
 import { partitionText } from '../../../../base/protocol/topicPartition';
 import { printEnvelope } from '../../../../base/text/envelope';
-import { english, offering, type Phrase } from '../../../../base/text/phrase';
+import { english, offeredCommand, offering, type Phrase } from '../../../../base/text/phrase';
 import { dirsWithFault } from '../../../../sim/cluster/fullDisks';
 import { clientPlaces } from '../../../../sim/model/addresses';
 import type { ClusterNode } from '../../../../sim/model/cluster';
@@ -200,9 +200,9 @@ function* faultRepairs(view: ClusterView, broker: ClusterNode): Iterable<Phrase>
     heartbeatCutMs(view, broker) !== undefined ||
     otherIds.some((other) => !isLinked(view, other, id) || !isLinked(view, id, other));
   const isSlow = ['clients' as const, ...otherIds].some((from) => roundTripMs(view, from, id) > 0);
-  if (isCut || isSlow) yield offering('recovery', ['Repair the links: kafka-lab fault clear']);
+  if (isCut || isSlow) yield ['Repair the links: {0}', offeredCommand('recovery', ['fault', 'clear'])];
   for (const dir of dirsWithFault(view, 'full-disk', broker))
-    yield offering('recovery', ['The disk of {0} is full. Free some space: kafka-lab fault clear {1}', dir, id]);
+    yield ['The disk of {0} is full. Free some space: {1}', dir, offeredCommand('recovery', ['fault', 'clear', id])];
 }
 
 function heartbeatCutMs(view: ClusterView, broker: ClusterNode): number | undefined {

@@ -1,5 +1,5 @@
 import type { Address } from '../../../../base/protocol/network';
-import { offering, type Phrase } from '../../../../base/text/phrase';
+import { offeredCommand, offering, type Phrase } from '../../../../base/text/phrase';
 import { optionValue, type TypedCall } from '../../../../base/typedCall';
 import { clusterChroot } from '../../../../sim/cluster/zookeeper/chroot';
 import { Addresses } from '../../../../sim/model/addresses';
@@ -161,7 +161,7 @@ export function zooKeeperFacts({ words }: ToolRun, view: ClusterView): Facts {
     return { startContainer: offering('recovery', suggested`docker start ${servers[0].name}`) };
   if (zooKeeperFailureOf(view)?.isEmptied) return { explainDataLoss: 'kafka-lab explain' };
   const [returnCommand] = zooKeeperReturn(view);
-  if (returnCommand) return { zooKeeperReturn: offering('recovery', returnCommand.join(' ')) };
+  if (returnCommand) return { zooKeeperReturn: offeredCommand('recovery', returnCommand.slice(1)) };
   if (isZooKeeperStopped(view) && !projectOf(view)) return { zooKeeperScript: 'zookeeper-server-start' };
   const typed = typedZooKeeper(words);
   if (typed === undefined) return {};

@@ -2,7 +2,7 @@ import { parseProperties } from '../../../../base/jvm/properties';
 import { homeLayouts } from '../../../../base/profiles/homeLayouts';
 import type { Profile, ProfileId } from '../../../../base/profiles/profile';
 import { profiles } from '../../../../base/profiles/profiles';
-import { offering } from '../../../../base/text/phrase';
+import { offeredCommand, offering } from '../../../../base/text/phrase';
 import { readTextIfReadable } from '../../../../host/files/wholeText';
 import { fileSystem } from '../../../../host/host';
 import { pathToOpen } from '../../../../host/process/commandState';
@@ -68,10 +68,10 @@ export function fileFacts({ words, unreadFile }: ToolRun, view: StoredCluster | 
 export function fittedToLab(facts: Facts, { words }: ToolRun): Facts {
   if (!currentActivity().canReset) return facts;
   const { lowerReplicas, zooKeeperReturn, replaceByKafkaHome, ...others } = facts;
-  const ownStart = offering(
-    'recovery',
-    words[0] === 'zookeeper-server-start' ? 'kafka-lab zookeeper start' : 'kafka-lab broker start ID',
-  );
+  const ownStart =
+    words[0] === 'zookeeper-server-start'
+      ? offeredCommand('recovery', ['zookeeper', 'start'])
+      : offering('recovery', 'kafka-lab broker start ID');
   return {
     ...others,
     labHint: 'kafka-lab lab hint',
@@ -205,6 +205,6 @@ function clockFacts(view: StoredCluster): Facts {
   const seconds = Math.max(1, Math.ceil(leftMs / 1000));
   return {
     silentBroker: String(silent[0]!.id),
-    advanceClock: offering('recovery', suggested`kafka-lab clock advance ${seconds}s`),
+    advanceClock: offeredCommand('recovery', ['clock', 'advance', `${seconds}s`]),
   };
 }

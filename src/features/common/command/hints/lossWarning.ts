@@ -1,5 +1,5 @@
 import { partitionText } from '../../../../base/protocol/topicPartition';
-import { english, type Message, offeredChange, offersIn, type Phrase } from '../../../../base/text/phrase';
+import { offeredChange, offersIn, type Phrase } from '../../../../base/text/phrase';
 import type { Partition } from '../../../../sim/model/cluster';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isReplayed, openSessions } from '../../../../storage/sessions/openSessions';
@@ -22,24 +22,16 @@ export interface Doubt {
   readonly commands: readonly (readonly string[])[];
 }
 
-/** A command as the user reads it. It ends at a punctuation mark. */
-const offeredCommand = /(?<=kafka-lab )(?:broker|controller|zookeeper|fault|clock|settle)(?: [\w-]+)*/g;
-
-/** Without the sentences inside it, which may name an earlier command as a cause. */
-function ownText([sentence, ...values]: Message): string {
-  return english([sentence, ...values.map((value) => (typeof value === 'object' ? '' : value))]);
-}
-
 /** Undefined if these texts offer no command that could lose records. @param path the cluster's file */
 export function doubtAbout(view: StoredCluster, path: string, texts: readonly Phrase[]): Doubt | undefined {
   const change = offeredChange(texts);
   const partition = change && !view.hasNoLogs() && partitionAtRisk(view, change);
   if (!partition) return undefined;
-  const lines = offersIn(texts).map((offer) => ownText(offer).match(offeredCommand));
+  const offers = offersIn(texts);
   // The trial would have to write all records of a load.
-  const canTry = !lines.includes(null) && allowsQuickTrial(view, path) && view.loads().length === 0;
-  const distinct = new Set(lines.flatMap((each) => each ?? []));
-  return { partition, commands: canTry ? Array.from(distinct, (line) => line.split(' ')) : [] };
+  const canTry = offers.every(({ argv }) => argv) && allowsQuickTrial(view, path) && view.loads().length === 0;
+  const distinct = new Map(offers.map(({ argv = [] }) => [argv.join(' '), argv]));
+  return { partition, commands: canTry ? [...distinct.values()] : [] };
 }
 
 export function uncheckedNote(partition: Partition): Phrase {

@@ -1,5 +1,4 @@
-import { joinPhrases, offering, type Phrase } from '../../../../../base/text/phrase';
-import { shellText } from '../../../../../base/text/shell';
+import { joinPhrases, offeredCommand, type Phrase } from '../../../../../base/text/phrase';
 import { isBroker } from '../../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
 import { isZooKeeperStopped } from '../../../../../sim/model/zooKeeperState';
@@ -35,7 +34,7 @@ export function bootstrapReason(view: StoredCluster, run: ToolRun): Reason | und
   const subject = brokerSubject(view, [first.id]);
   if (!needsOnlyStart)
     return otherAddresses ? { text: ['{0} Use: {1}', fact, otherAddresses] } : explained(fact, subject);
-  const start = offering('recovery', shellText(commandsOf(stepsThatStart([first]))[0]!));
+  const start = offeredCommand('recovery', commandsOf(stepsThatStart([first]))[0]!.slice(1));
   if (otherAddresses === undefined) return { text: ['{0} Bring it back: {1}', fact, start] };
   return { text: ['{0} Use {1}, or bring it back: {2}', fact, otherAddresses, start] };
 }

@@ -1,7 +1,7 @@
 import { coordinatorPartition } from '../../../../../base/jvm/murmur2';
 import { partitionText } from '../../../../../base/protocol/topicPartition';
 import { nearestWord } from '../../../../../base/text/nearestWord';
-import { countPhrase, offering, type Phrase } from '../../../../../base/text/phrase';
+import { countPhrase, offeredCommand, type Phrase } from '../../../../../base/text/phrase';
 import { brokerSetting } from '../../../../../sim/model/effectiveConfig';
 import { isBroker, isConsideredAlive, registeredBrokerIds } from '../../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
@@ -34,7 +34,7 @@ export function controllerReason(view: StoredCluster, askedIds: readonly number[
   if (failure) {
     const [text, [start]] = [zooKeeperFailureText(failure), zooKeeperReturn(view)];
     if (!start || failure.isEmptied || currentActivity().canReset) return explained(text);
-    return { text: ['{0} Bring it back: {1}', text, offering('recovery', start.join(' '))] };
+    return { text: ['{0} Bring it back: {1}', text, offeredCommand('recovery', start.slice(1))] };
   }
   let effect: Phrase = ['No controller is active'];
   if (lostMajority(view).length > 0) effect = ['No controller is active, because the quorum has no majority'];
