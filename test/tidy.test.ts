@@ -35,6 +35,7 @@ const forCommands = [
   'features/common/activity',
   'features/common/command',
   'features/common/checks',
+  'features/common/findings',
   'features/common/harm',
   'features/common/obstacles',
 ];
@@ -138,6 +139,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'kafka/clients/versions',
   ],
   'features/common/commandsOnPath': forCommands,
+  'features/common/findings': forCommands,
   'features/common/harm': forCommands,
   'features/common/obstacles': ['base', 'sim'],
   'features/common/wire': [
@@ -149,6 +151,11 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   ],
 
   'features/otherClusters/compose': forCommands,
+  'features/otherClusters/composeAdvice': [
+    ...forCommands,
+    'features/otherClusters/compose/images',
+    'features/otherClusters/compose/startChecks',
+  ],
   'features/otherClusters/copies': [...forCommands, 'features/common/wire/brokerConnection'],
 
   'features/views/changes': forCommands,
@@ -172,11 +179,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'features/views/picture/cspHeader',
   ],
   'features/views/replication': forCommands,
-  'features/views/status': [
-    ...forCommands,
-    'features/otherClusters/compose/images',
-    'features/otherClusters/compose/startChecks',
-  ],
+  'features/views/status': [...forCommands, 'features/otherClusters/composeAdvice'],
   'features/views/verify': forCommands,
   'features/views/watch': [...forCommands, 'features/views/status'],
 
@@ -206,29 +209,22 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/advice/explain': [
     ...forCommands,
     'features/operations/faults/schedule',
+    'features/otherClusters/composeAdvice',
     'features/views/status',
     'kafka/clients/exceptionFacts',
     'kafka/tools/run-class/versions',
     'kafka/tools/storage',
   ],
   'features/advice/rehearse': [...forCommands, 'features/operations/faults/schedule'],
-  'features/advice/slips': [
-    ...forCommands,
-    'features/advice/explain',
-    'features/views/status',
-    'kafka/clients',
-    'kafka/parsing',
-    'kafka/tools',
-  ],
+  'features/advice/slips': [...forCommands, 'features/advice/explain', 'kafka/clients', 'kafka/parsing', 'kafka/tools'],
   'features/advice/tolerance': [...forCommands, 'features/advice/rehearse/layout', 'features/operations/setup/init'],
 
   'features/course/drillLinks': [...forCommands, 'features/course/drills', 'features/course/share'],
-  'features/course/drills': [...forCommands, 'features/course/labs', 'features/views/status', 'kafka/clients'],
+  'features/course/drills': [...forCommands, 'features/course/labs', 'kafka/clients'],
   'features/course/practice': [
     ...forCommands,
     'features/course/drills/incident',
     'features/course/labs',
-    'features/views/status/groups',
     'kafka/tools/console-producer/versions',
   ],
   'features/course/learn': [
@@ -257,7 +253,6 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'features/otherClusters/compose',
     'features/operations/docker/commandLine',
     'features/course/labs/catalog/labCatalog',
-    'features/views/status',
     'features/operations/setup/init',
   ],
   'features/course/tour': [...forCommands, 'features/common/commandsOnPath'],

@@ -45,12 +45,12 @@ const withoutWarnings = [
   // The pages of status and explain
   'features/views/status/draw.ts',
   'features/views/status/summary.ts',
-  'features/views/status/compose/adviceText.ts',
+  'features/otherClusters/composeAdvice/adviceText.ts',
   'features/advice/explain/diagnosis/symptoms.ts',
   'features/advice/explain/cluster/brokerPage.ts: printer.printCommands',
   // They name the loss themselves.
   'features/advice/explain/hints/reasons/uncleanSetting.ts',
-  'features/views/status/compose/editedContainers.ts',
+  'features/otherClusters/composeAdvice/editedContainers.ts',
   // What to type in place of a program that is not simulated
   'features/waysIn/shell/missingPrograms.ts',
   'features/operations/clock/scriptDate.ts',

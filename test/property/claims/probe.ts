@@ -1,7 +1,7 @@
 import { toBytes, toText } from '../../../src/base/bytes';
 import { partitionOfKey } from '../../../src/base/jvm/murmur2';
 import { partitionText, type TopicPartition } from '../../../src/base/protocol/topicPartition';
-import type { Effect } from '../../../src/features/views/status/effects';
+import type { Effect } from '../../../src/features/common/findings/effects';
 import type { ClusterOverview } from '../../../src/features/views/status/overview';
 import { leaderLog } from '../../../src/sim/log/read';
 import { hasActiveLeader } from '../../../src/sim/log/replication';

@@ -2,7 +2,7 @@ import { topicFilter } from '../../../base/jvm/topicFilter';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { isInternalTopic } from '../../../sim/model/topicNames';
 import type { ClusterView } from '../../../sim/model/turn';
-import { storedGroups } from '../../views/status/groups';
+import { storedGroups } from '../../common/findings/groups';
 import type { Call } from './call';
 import { topicOptionOf } from './jobs';
 

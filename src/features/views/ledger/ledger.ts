@@ -24,8 +24,8 @@ import { type Canvas, terminalCanvas } from '../../common/command/printing/canva
 import type { FormatOption } from '../../common/command/printing/output';
 import { recordText } from '../../common/command/printing/recordText';
 import { commandWith, drawnToFit, freeRows } from '../../common/command/printing/scrolling';
+import { staleLeaders, staleLeaderTexts } from '../../common/findings/staleLeaders';
 import { mostUrgent } from '../status/draw';
-import { staleLeaders, staleLeaderTexts } from '../status/staleLeaders';
 import { isProblemEntry, type LedgerEntry, type SentRecords, type TranslatedLoss } from './ledgerLines';
 import { NotableEntries, recordRows } from './ledgerScreen';
 import { whyKillLostNothing } from './luckyKill';

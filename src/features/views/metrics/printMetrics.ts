@@ -8,8 +8,8 @@ import { zooKeeperNotes } from '../../../sim/story/zooKeeperFailure';
 import type { CliContext } from '../../common/command/context';
 import { type Canvas, terminalCanvas } from '../../common/command/printing/canvas';
 import type { FormatOption } from '../../common/command/printing/output';
+import { type GroupOverview, shownGroups } from '../../common/findings/groups';
 import { groupTable } from '../status/draw';
-import { type GroupOverview, shownGroups } from '../status/groups';
 import { type MetricReading, type NodeReadings, nodeReadings } from './metricsReadings';
 
 /** `kafka-lab metrics` */

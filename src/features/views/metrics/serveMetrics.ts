@@ -9,7 +9,7 @@ import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { knownLog } from '../../common/command/cluster/knownLog';
 import { CliRefusal } from '../../common/command/context';
-import { shownGroups } from '../status/groups';
+import { shownGroups } from '../../common/findings/groups';
 
 /** In bigger clusters the JMX beans of single partitions are left out: Prometheus would get millions of lines. */
 const maxPartitions = 10_000;

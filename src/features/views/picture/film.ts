@@ -10,10 +10,10 @@ import type { PastCluster, StoredCluster } from '../../../sim/model/storedCluste
 import { isInternalTopic, offsetsTopic, transactionsTopic } from '../../../sim/model/topicNames';
 import type { LogTail, TailLine } from '../../../sim/nodeLogs/logTail';
 import { causePhrase, causeText } from '../../../sim/story/causeText';
+import type { TopicPartitions } from '../../common/findings/partitions';
+import { TopicCache } from '../../common/findings/topicCache';
 import { type EventOverview, eventOverview, isProblem } from '../status/events';
-import type { TopicPartitions } from '../status/partitions';
 import { withTimerPlan } from '../status/scheduled';
-import { TopicCache } from '../status/topicCache';
 import { PastPageCaches } from './pageCacheEnds';
 import { PastStaleLeaders } from './pastStaleLeaders';
 import { type Scene, type SceneBroker, type ScenePartition, sceneOf } from './scene';

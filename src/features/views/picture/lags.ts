@@ -5,7 +5,7 @@ import type { Partition } from '../../../sim/model/cluster';
 import { emptyLog } from '../../../sim/model/log';
 import type { ClusterView } from '../../../sim/model/turn';
 import { commonEndOffset } from '../../../sim/rules/lineage';
-import type { PartitionOverview } from '../status/partitions';
+import type { PartitionOverview } from '../../common/findings/partitions';
 import type { OffsetByBroker } from './pageCacheEnds';
 
 /** A follower that lacks records of its leader. */

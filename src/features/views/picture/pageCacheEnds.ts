@@ -1,7 +1,7 @@
 import { PageCaches, unsavedRecords } from '../../../sim/log/pageCaches';
 import type { HistoryEntry } from '../../../sim/model/history';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
-import type { PartitionOverview } from '../status/partitions';
+import type { PartitionOverview } from '../../common/findings/partitions';
 
 export type OffsetByBroker = Readonly<Record<number, number>>;
 

@@ -1,5 +1,5 @@
 import type { ClusterView } from '../../../sim/model/turn';
-import { isolatedBrokers, type StaleLeader } from '../status/staleLeaders';
+import { isolatedBrokers, type StaleLeader } from '../../common/findings/staleLeaders';
 import type { Scene } from './scene';
 import { nameOf } from './step';
 

@@ -16,11 +16,11 @@ import type { TailLine } from '../../../sim/nodeLogs/logTail';
 import { minIsrForWrites } from '../../../sim/rules/writes';
 import { zooKeeperProblem } from '../../../sim/story/zooKeeperFailure';
 import type { ReadOffsets } from '../../common/command/hints/lastRead';
+import type { BrokerOverview } from '../../common/findings/brokers';
+import type { PartitionOverview, PartitionScope } from '../../common/findings/partitions';
+import type { TopicCache } from '../../common/findings/topicCache';
 import { type Alert, alertsOf } from '../status/alerts';
-import type { BrokerOverview } from '../status/brokers';
 import { type ClusterOverview, clusterOverview } from '../status/overview';
-import type { PartitionOverview, PartitionScope } from '../status/partitions';
-import type { TopicCache } from '../status/topicCache';
 import { type FollowerLag, followerLags, knownEnds } from './lags';
 import { type OffsetByBroker, type UnsavedFinder, unsavedNow } from './pageCacheEnds';
 

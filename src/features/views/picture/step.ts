@@ -1,5 +1,5 @@
 import type { Acks } from '../../../base/protocol/fields';
-import type { LogOverview } from '../status/partitions';
+import type { LogOverview } from '../../common/findings/partitions';
 import type { Scene, ScenePartition, SceneRecord } from './scene';
 
 /** Offsets of a log. `to` is exclusive. */

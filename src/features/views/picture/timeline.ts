@@ -3,8 +3,8 @@ import type { ClusterNode } from '../../../sim/model/cluster';
 import { isBroker } from '../../../sim/model/liveness';
 import type { RecordCause } from '../../../sim/model/records';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
-import { overviewPartitions, type PartitionScope, type TopicPartitions } from '../status/partitions';
-import { TopicCache } from '../status/topicCache';
+import { overviewPartitions, type PartitionScope, type TopicPartitions } from '../../common/findings/partitions';
+import { TopicCache } from '../../common/findings/topicCache';
 import { maxScenePartitions, type ScenePartition } from './scene';
 
 /** A partition's leader and ISR between two moments. `offline` means that it has no working leader. */

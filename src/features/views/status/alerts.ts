@@ -3,7 +3,7 @@ import { Measurements } from '../../../sim/metrics/measurements';
 import { PartitionCounts } from '../../../sim/metrics/partitionCounts';
 import { metrics } from '../../../sim/metrics/table';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
-import { TopicCache } from './topicCache';
+import { TopicCache } from '../../common/findings/topicCache';
 
 /** A metric that operators set an alert on, with its value for the whole cluster. */
 export interface Alert {

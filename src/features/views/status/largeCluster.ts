@@ -5,11 +5,11 @@ import type { Paint } from '../../../base/text/paint';
 import type { Phrase } from '../../../base/text/phrase';
 import { tableLines } from '../../../base/text/table';
 import type { Canvas } from '../../common/command/printing/canvas';
-import { type BrokerOverview, stateWord, urgencyOf } from './brokers';
-import { nameList } from './effects';
-import type { TopicCounts } from './partitions';
-import type { PartitionProblem } from './problemCounts';
-import { type PartitionRoles, RoleCounter } from './roles';
+import { type BrokerOverview, stateWord, urgencyOf } from '../../common/findings/brokers';
+import { nameList } from '../../common/findings/effects';
+import type { TopicCounts } from '../../common/findings/partitions';
+import type { PartitionProblem } from '../../common/findings/problemCounts';
+import { type PartitionRoles, RoleCounter } from '../../common/findings/roles';
 
 // The tables for a cluster whose partitions do not fit a screen.
 

@@ -11,16 +11,26 @@ import { type WrongAddress, wrongAddresses } from '../../../sim/story/reachabili
 import { type ZooKeeperFailure, zooKeeperFailureOf } from '../../../sim/story/zooKeeperFailure';
 import { clientPlace } from '../../../storage/sessions/clientPlace';
 import { type ClockMode, readClock } from '../../../storage/sessions/clock';
-import { type BrokerOverview, brokerOverview, exitedNodeIds } from './brokers';
-import { type ComposeAdvice, composeAdvice } from './compose/advice';
-import { translatedAdvice } from './compose/adviceText';
+import { type BrokerOverview, brokerOverview, exitedNodeIds } from '../../common/findings/brokers';
+import { type GroupOverview, shownGroups } from '../../common/findings/groups';
+import {
+  type ImpossibleTopic,
+  type InternalTopicTrap,
+  impossibleTopics,
+  internalTopicTraps,
+} from '../../common/findings/internalTopics';
+import {
+  overviewPartitions,
+  type PartitionCounts,
+  type PartitionOverview,
+  type PartitionScope,
+} from '../../common/findings/partitions';
+import { type Reassignment, runningReassignments } from '../../common/findings/reassignments';
+import { type StaleLeader, staleLeaders } from '../../common/findings/staleLeaders';
+import { type ComposeAdvice, composeAdvice } from '../../otherClusters/composeAdvice/advice';
+import { translatedAdvice } from '../../otherClusters/composeAdvice/adviceText';
 import { type EventOverview, lastEvents } from './events';
-import { type GroupOverview, shownGroups } from './groups';
-import { type ImpossibleTopic, type InternalTopicTrap, impossibleTopics, internalTopicTraps } from './internalTopics';
-import { overviewPartitions, type PartitionCounts, type PartitionOverview, type PartitionScope } from './partitions';
-import { type Reassignment, runningReassignments } from './reassignments';
 import { type ScheduledOverview, scheduledOverviews } from './scheduled';
-import { type StaleLeader, staleLeaders } from './staleLeaders';
 
 /**
  * An overview of the cluster at one moment. It is plain data that can be serialized as JSON. `kafka-lab status` prints

@@ -2,8 +2,8 @@ import { displayWidth } from '../../../base/text/columns';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { tableLines } from '../../../base/text/table';
 import type { Canvas } from '../../common/command/printing/canvas';
-import type { BrokerOverview } from './brokers';
-import type { PartitionOverview } from './partitions';
+import type { BrokerOverview } from '../../common/findings/brokers';
+import type { PartitionOverview } from '../../common/findings/partitions';
 
 /** A table that is too wide first gets a short title, and then names only the worst problem of each partition. */
 export function compactPartitionTable(

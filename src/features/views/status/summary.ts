@@ -7,18 +7,18 @@ import { isZooKeeperFault } from '../../../sim/model/zooKeeperState';
 import { copyTexts } from '../../../sim/story/knowledgeText';
 import { zooKeeperFailureText } from '../../../sim/story/zooKeeperFailure';
 import type { Canvas } from '../../common/command/printing/canvas';
+import type { Effect } from '../../common/findings/effects';
+import { impossibleTopicText, trapText } from '../../common/findings/internalTopics';
+import type { LayoutRisk } from '../../common/findings/layoutRisks';
+import type { PartitionCounts } from '../../common/findings/partitions';
+import { reassignmentTexts } from '../../common/findings/reassignments';
+import { staleLeaderTexts } from '../../common/findings/staleLeaders';
+import { mistakeTexts, remarkTexts, repairLines } from '../../otherClusters/composeAdvice/adviceText';
+import { emptyingText } from '../../otherClusters/composeAdvice/editedContainers';
 import { catchUpTexts } from './catchingUp';
-import { mistakeTexts, remarkTexts, repairLines } from './compose/adviceText';
-import { emptyingText } from './compose/editedContainers';
-import type { Effect } from './effects';
-import { impossibleTopicText, trapText } from './internalTopics';
-import type { LayoutRisk } from './layoutRisks';
 import { noOmissions, type Omissions } from './omissions';
 import type { ClusterOverview } from './overview';
-import type { PartitionCounts } from './partitions';
-import { reassignmentTexts } from './reassignments';
 import { scheduledTexts } from './scheduled';
-import { staleLeaderTexts } from './staleLeaders';
 import { areClientsBlocked, notableImpossibleTopics, waitingTexts } from './waiting';
 
 export interface Warnings {

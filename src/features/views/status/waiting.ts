@@ -2,8 +2,8 @@ import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { timeText } from '../../../base/text/timeText';
 import { offsetsTopic } from '../../../sim/model/topicNames';
 import { explainCommand } from '../../common/command/hints/suggestedCommand';
-import type { BrokerOverview } from './brokers';
-import type { ImpossibleTopic } from './internalTopics';
+import type { BrokerOverview } from '../../common/findings/brokers';
+import type { ImpossibleTopic } from '../../common/findings/internalTopics';
 import type { ClusterOverview } from './overview';
 
 /** The maximum number of wrong addresses that are listed. The others are only counted. */

@@ -2,7 +2,7 @@ import { displayWidth, wrapWords } from '../../../base/text/columns';
 import type { Phrase } from '../../../base/text/phrase';
 import { timeText } from '../../../base/text/timeText';
 import type { Canvas } from '../../common/command/printing/canvas';
-import { urgencyOf } from '../status/brokers';
+import { urgencyOf } from '../../common/findings/brokers';
 import { brokersInShort, brokerTable, groupTable } from '../status/draw';
 import { type EventOverview, eventLine, eventLines } from '../status/events';
 import { balanceRows, balanceTable, joinedRows, problemRows, problemTable } from '../status/largeCluster';

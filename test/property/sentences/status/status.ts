@@ -35,7 +35,7 @@ async function runningMoves(now: Moment): Promise<readonly string[] | undefined>
 const countLines = (lines: readonly string[], start: RegExp) => lines.filter((line) => start.test(line)).length;
 
 export const status: Output = {
-  sources: ['features/views/status/', 'sim/story/zooKeeperFailure.ts'],
+  sources: ['features/views/status/', 'features/common/findings/', 'sim/story/zooKeeperFailure.ts'],
   faultsOf,
   exempt: {
     'it is a title, a label or a pointer': [

@@ -5,7 +5,7 @@ import { isBroker } from '../../../../sim/model/liveness';
 import type { ClusterView } from '../../../../sim/model/turn';
 import { clientPhrases, Reachability } from '../../../../sim/story/reachability';
 import { clientPlace } from '../../../../storage/sessions/clientPlace';
-import { requestTimeoutMs } from '../../../views/status/brokers';
+import { requestTimeoutMs } from '../../../common/findings/brokers';
 import { adviceForMistakes } from '../repairs/composeFile';
 
 /** Warnings about slow links to a partition's leader, and about replicas that get no metadata from the controller. */

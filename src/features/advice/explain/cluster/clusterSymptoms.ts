@@ -5,7 +5,7 @@ import type { Partition } from '../../../../sim/model/cluster';
 import { findPartition } from '../../../../sim/model/findPartition';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { offsetsTopic, transactionsTopic } from '../../../../sim/model/topicNames';
-import { offsetProblems } from '../../../views/status/offsetProblems';
+import { offsetProblems } from '../../../common/findings/offsetProblems';
 import { causeGroups } from '../diagnosis/causeGroups';
 import type { Diagnosis, WorstOf } from '../diagnosis/diagnosis';
 import {

@@ -11,7 +11,7 @@ import type { ClusterSession } from '../../../../storage/sessions/clusterSession
 import { allowsTrials } from '../../../common/command/cluster/trialLimit';
 import { waitOnCopy } from '../../../common/command/cluster/waitOnCopy';
 import type { CliContext } from '../../../common/command/context';
-import { nameList } from '../../../views/status/effects';
+import { nameList } from '../../../common/findings/effects';
 import { commandLines } from '../diagnosis/fixBlocks';
 import { type Horizon, horizonOf, horizonText } from '../diagnosis/horizon';
 import { withTrials } from '../diagnosis/trials';

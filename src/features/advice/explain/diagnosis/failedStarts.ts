@@ -7,7 +7,7 @@ import { hasProcess } from '../../../../sim/model/liveness';
 import { allDirsOf } from '../../../../sim/model/logDirs';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { unopenedListener } from '../../../../sim/nodeLogs/failedStarts';
-import { earlierIdText } from '../../../views/status/compose/idRepair';
+import { earlierIdText } from '../../../otherClusters/composeAdvice/idRepair';
 
 /** The failed starts after which the node has not run, oldest first. */
 export function failedStarts(view: StoredCluster): readonly FailedStart[] {

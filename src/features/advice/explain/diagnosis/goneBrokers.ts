@@ -6,7 +6,7 @@ import { knowledgeOf } from '../../../../sim/model/knowledge';
 import { hasProcess, isBroker } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { brokersPhrase } from '../../../../sim/story/basicEvents';
-import { replacedBrokers } from '../../../views/status/replacedBrokers';
+import { replacedBrokers } from '../../../common/findings/replacedBrokers';
 
 /** The replicas whose id no broker has. */
 export function unknownReplicas(view: StoredCluster, { replicas }: Partition): readonly number[] {

@@ -15,6 +15,8 @@ import { Reachability } from '../../../../sim/story/reachability';
 import { zooKeeperReturn } from '../../../../sim/story/zooKeeperFailure';
 import { clientPlace } from '../../../../storage/sessions/clientPlace';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
+import { creationSettings, fittingSettings } from '../../../common/findings/internalTopics';
+import { type ReplacedBroker, replacedBrokers } from '../../../common/findings/replacedBrokers';
 import { unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
 import { addressObstacle, linkObstacle } from '../../../common/obstacles/linkObstacles';
 import {
@@ -25,8 +27,6 @@ import {
 } from '../../../common/obstacles/nodeObstacles';
 import type { Obstacle, ObstacleTable } from '../../../common/obstacles/obstacle';
 import { absenceOf, throttleObstacle } from '../../../common/obstacles/replicaObstacles';
-import { creationSettings, fittingSettings } from '../../../views/status/internalTopics';
-import { type ReplacedBroker, replacedBrokers } from '../../../views/status/replacedBrokers';
 import { unreachableBroker } from '../cluster/broker';
 import { type CommandStep, commandStep, type RepairStep, stepsThatStart } from '../repairs/repairSteps';
 import { brokerRepair, downVoters, restartWith } from '../repairs/repairs';

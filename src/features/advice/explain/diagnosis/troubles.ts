@@ -7,9 +7,9 @@ import { noLeader, type Partition } from '../../../../sim/model/cluster';
 import { hasReplicaOutOfSync } from '../../../../sim/model/partitionHealth';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../sim/model/topicNames';
+import { storesState } from '../../../common/findings/internalTopics';
+import { reassignmentOf } from '../../../common/findings/reassignments';
 import { confirmsWrites, hangingFollowers, unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
-import { storesState } from '../../../views/status/internalTopics';
-import { reassignmentOf } from '../../../views/status/reassignments';
 import { answersClients } from '../cluster/broker';
 import { leaderCandidates } from '../partition/nextLeader';
 

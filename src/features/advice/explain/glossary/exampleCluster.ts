@@ -22,7 +22,7 @@ import { currentActivity } from '../../../common/activity/current';
 import type { CliContext } from '../../../common/command/context';
 import { suggestedServer } from '../../../common/command/hints/suggestedServer';
 import { nodeObstacle } from '../../../common/obstacles/nodeObstacles';
-import type { ComposeAdvice } from '../../../views/status/compose/advice';
+import type { ComposeAdvice } from '../../../otherClusters/composeAdvice/advice';
 import type { Symptom } from '../diagnosis/symptoms';
 import { type Finding, findingFor, otherSymptomFor } from '../logLines/findings';
 import { authorIdIn, partitionsIn, peerIn, searchedPart } from '../logLines/lineSubjects';

@@ -8,7 +8,7 @@ import type { ClusterNode } from '../../../../sim/model/cluster';
 import { isBroker, isController } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { suggestedServer } from '../../../common/command/hints/suggestedServer';
-import { nameList } from '../../../views/status/effects';
+import { nameList } from '../../../common/findings/effects';
 import type { Words } from '../diagnosis/trials';
 import type { ExplainPrinter } from '../printer';
 import type { ConfigFacts } from './configFacts';

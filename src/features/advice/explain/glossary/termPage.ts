@@ -1,7 +1,7 @@
 import { translationOf, translatorFor } from '../../../../base/text/language';
 import { joinPhrases, nodePhrase, type Phrase } from '../../../../base/text/phrase';
 import { suggested } from '../../../common/command/hints/suggestedCommand';
-import { nameList } from '../../../views/status/effects';
+import { nameList } from '../../../common/findings/effects';
 import type { ExplainPrinter, Row } from '../printer';
 import type { ConfigFacts, Scope, UpdateMode } from './configFacts';
 import { entryForProfile, type Term } from './entries';

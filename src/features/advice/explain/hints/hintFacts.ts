@@ -25,7 +25,7 @@ import { partitionAtRisk } from '../../../common/command/cluster/lossRisk';
 import { usesWindowsShell } from '../../../common/command/hints/shownCommands';
 import { suggested, suggestedCommand } from '../../../common/command/hints/suggestedCommand';
 import type { ToolRun } from '../../../common/command/toolRuns/toolWatcher';
-import { impossibleTopics } from '../../../views/status/internalTopics';
+import { impossibleTopics } from '../../../common/findings/internalTopics';
 import { errorOf, failedStarts } from '../diagnosis/failedStarts';
 import { adviceForMistakes } from '../repairs/composeFile';
 import { bootstrapFacts, type Facts, zooKeeperFacts } from './addressFacts';

@@ -12,9 +12,9 @@ import { hasProcess, isBroker } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { explainCommand, suggested } from '../../../common/command/hints/suggestedCommand';
 import { suggestedServer } from '../../../common/command/hints/suggestedServer';
-import { nameList } from '../../../views/status/effects';
-import { impossibleTopics } from '../../../views/status/internalTopics';
-import { type OffsetProblem, offsetProblems } from '../../../views/status/offsetProblems';
+import { nameList } from '../../../common/findings/effects';
+import { impossibleTopics } from '../../../common/findings/internalTopics';
+import { type OffsetProblem, offsetProblems } from '../../../common/findings/offsetProblems';
 import { existingTopic } from '../cluster/topicOrigin';
 import { failedStarts, failedStartText, lastStartIfFailed } from '../diagnosis/failedStarts';
 import {

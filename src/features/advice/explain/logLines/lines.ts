@@ -10,7 +10,7 @@ import { type LogTexts, readLogTexts } from '../../../../sim/nodeLogs/texts';
 import type { CliContext } from '../../../common/command/context';
 import { userLanguage } from '../../../common/command/language';
 import { inEnglish } from '../../../common/command/printing/claimData';
-import type { ComposeAdvice } from '../../../views/status/compose/advice';
+import type { ComposeAdvice } from '../../../otherClusters/composeAdvice/advice';
 import { type Diagnosis, diagnose } from '../diagnosis/diagnosis';
 import { printDiagnoses } from '../diagnosis/diagnosisPage';
 import { type Field, type LogSubject, readIndex, readTable, type ToolError } from '../glossary/entries';

@@ -3,7 +3,7 @@ import { countPhrase, joinPhrases, type Phrase } from '../../../../base/text/phr
 import type { RecordCause } from '../../../../sim/model/records';
 import { offsetsTopic } from '../../../../sim/model/topicNames';
 import type { RecordText } from '../../../common/command/printing/recordText';
-import { nameList } from '../../../views/status/effects';
+import { nameList } from '../../../common/findings/effects';
 
 // What a new leader costs, as data for `--format json` and as sentences.
 

@@ -16,12 +16,12 @@ import type { ClusterSession } from '../../../../storage/sessions/clusterSession
 import { whyOutOfSync } from '../../../common/checks/reasons';
 import { allowsTrials } from '../../../common/command/cluster/trialLimit';
 import type { CliContext } from '../../../common/command/context';
+import { coordinatorEffects, type Effect, metadataOutage, moveObstacles } from '../../../common/findings/effects';
+import { type ImpossibleTopic, impossibleTopics } from '../../../common/findings/internalTopics';
+import { type LayoutRisk, layoutRisks } from '../../../common/findings/layoutRisks';
+import { type Reassignment, reassignmentOf } from '../../../common/findings/reassignments';
+import { type StaleLeader, staleLeaders } from '../../../common/findings/staleLeaders';
 import { replicaObstacle } from '../../../common/obstacles/replicaObstacles';
-import { coordinatorEffects, type Effect, metadataOutage, moveObstacles } from '../../../views/status/effects';
-import { type ImpossibleTopic, impossibleTopics } from '../../../views/status/internalTopics';
-import { type LayoutRisk, layoutRisks } from '../../../views/status/layoutRisks';
-import { type Reassignment, reassignmentOf } from '../../../views/status/reassignments';
-import { type StaleLeader, staleLeaders } from '../../../views/status/staleLeaders';
 import { linkWarnings, unreachableLeader } from '../cluster/broker';
 import { type Causes, causesOf, copiedOutsideIsr } from '../diagnosis/causes';
 import { type Diagnosis, diagnose } from '../diagnosis/diagnosis';

@@ -8,8 +8,8 @@ import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { offsetsTopic } from '../../../../sim/model/topicNames';
 import { nextHighWatermark } from '../../../../sim/rules/highWatermark';
 import { lossReason } from '../../../../sim/story/lossText';
+import { offsetProblems } from '../../../common/findings/offsetProblems';
 import { hangingFollowers } from '../../../common/obstacles/blockedWrites';
-import { offsetProblems } from '../../../views/status/offsetProblems';
 import { automaticCreation } from '../cluster/topicOrigin';
 import { lostAfterReading } from './lostAfterReading';
 

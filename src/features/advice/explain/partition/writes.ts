@@ -12,8 +12,8 @@ import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../../sim/model/turn';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { smallestBatch } from '../../../common/command/cluster/smallestBatch';
+import { leadsInOldEpoch } from '../../../common/findings/staleLeaders';
 import { hangingFollowers, unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
-import { leadsInOldEpoch } from '../../../views/status/staleLeaders';
 import { trialCause, type Words } from '../diagnosis/trials';
 import { diskRepair } from '../repairs/repairs';
 

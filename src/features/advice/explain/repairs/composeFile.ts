@@ -2,8 +2,8 @@ import type { Phrase } from '../../../../base/text/phrase';
 import { shellText } from '../../../../base/text/shell';
 import { projectOf } from '../../../../sim/model/containers';
 import type { ClusterView } from '../../../../sim/model/turn';
-import { type ComposeAdvice, composeAdvice } from '../../../views/status/compose/advice';
-import { mistakeTexts, remarkTexts, repairLines } from '../../../views/status/compose/adviceText';
+import { type ComposeAdvice, composeAdvice } from '../../../otherClusters/composeAdvice/advice';
+import { mistakeTexts, remarkTexts, repairLines } from '../../../otherClusters/composeAdvice/adviceText';
 import type { Words } from '../diagnosis/trials';
 import type { ExplainPrinter } from '../printer';
 

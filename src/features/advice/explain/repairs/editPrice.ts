@@ -7,15 +7,15 @@ import type { ClusterSession } from '../../../../storage/sessions/clusterSession
 import { allowsTrials } from '../../../common/command/cluster/trialLimit';
 import { comeToRest } from '../../../common/command/cluster/waitOnCopy';
 import type { CliContext } from '../../../common/command/context';
-import type { ComposeAdvice } from '../../../views/status/compose/advice';
+import { nameList } from '../../../common/findings/effects';
+import type { ComposeAdvice } from '../../../otherClusters/composeAdvice/advice';
 import {
   editedSpec,
   editsOf,
   emptyingText,
   settingOf,
   usersTopics,
-} from '../../../views/status/compose/editedContainers';
-import { nameList } from '../../../views/status/effects';
+} from '../../../otherClusters/composeAdvice/editedContainers';
 import { type TrialChange, trialCause, withTrials } from '../diagnosis/trials';
 import type { EditPrice } from './composeFile';
 import { type Damage, damageIn, isFree, priceOf } from './damage';

@@ -11,7 +11,7 @@ import { ProducerClient } from '../../../../kafka/clients/producer/producerClien
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { commandEnvironment } from '../../../common/command/toolRuns/commandEnvironment';
-import { overviewPartitions } from '../../../views/status/partitions';
+import { overviewPartitions } from '../../../common/findings/partitions';
 import type { Settings } from '../format/drill';
 import { drillGroups } from '../format/drillGroups';
 

@@ -4,7 +4,7 @@ import { profiles } from '../../../../base/profiles/profiles';
 import { clusterFileIn } from '../../../../storage/locations/clusterPaths';
 import { readCall } from '../../../common/command/arguments/readCall';
 import { CliRefusal } from '../../../common/command/context';
-import { groupOverviews } from '../../../views/status/groups';
+import { groupOverviews } from '../../../common/findings/groups';
 import { createLabCluster } from '../../labs/running/labCluster';
 import type { Settings } from '../format/drill';
 import { kindOf, type Move, movesOf, moveText } from '../playing/moves';

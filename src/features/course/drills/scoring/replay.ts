@@ -8,7 +8,7 @@ import type { EventGroup } from '../../../../sim/model/event';
 import { clusterFileIn } from '../../../../storage/locations/clusterPaths';
 import { evaluateCheck, parseCheck } from '../../../common/checks/check';
 import { readCall } from '../../../common/command/arguments/readCall';
-import { groupOverviews } from '../../../views/status/groups';
+import { groupOverviews } from '../../../common/findings/groups';
 import type { Application } from '../incident/applications';
 import { fill, type Incident, type Scenario } from '../incident/scenario';
 import { type PreparedPlay, setUp } from '../incident/setUp';

@@ -5,7 +5,7 @@ import { hasProcess } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../sim/model/topicNames';
 import { parseQuery, queryValue } from '../../../common/checks/check';
-import { shownOffsets } from '../../../views/status/groups';
+import { shownOffsets } from '../../../common/findings/groups';
 
 /** What a learner can change in a cluster, by the names in docs/reference/exercise-format.md. */
 export type Facts = Readonly<Record<string, string>>;

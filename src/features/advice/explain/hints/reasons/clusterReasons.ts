@@ -10,8 +10,8 @@ import { zooKeeperFailureOf, zooKeeperFailureText, zooKeeperReturn } from '../..
 import { currentActivity } from '../../../../common/activity/current';
 import { suggested } from '../../../../common/command/hints/suggestedCommand';
 import { suggestedServer } from '../../../../common/command/hints/suggestedServer';
-import { lostMajority } from '../../../../views/status/effects';
-import { creationProblems, creationSettings, storesState } from '../../../../views/status/internalTopics';
+import { lostMajority } from '../../../../common/findings/effects';
+import { creationProblems, creationSettings, storesState } from '../../../../common/findings/internalTopics';
 import { deletionText } from '../../cluster/topicOrigin';
 import { noBrokerYet } from '../../diagnosis/symptoms';
 import { cutsToController, firstOf, ofBroker, ofController, ofMembership, ofReplica } from './blockers';

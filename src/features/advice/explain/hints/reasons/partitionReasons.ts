@@ -3,8 +3,8 @@ import { english, type Phrase } from '../../../../../base/text/phrase';
 import { effectiveMinIsr, hasActiveLeader, isStepwise } from '../../../../../sim/log/replication';
 import { noLeader, type Partition } from '../../../../../sim/model/cluster';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
+import { leadsInOldEpoch } from '../../../../common/findings/staleLeaders';
 import { hangingFollowers } from '../../../../common/obstacles/blockedWrites';
-import { leadsInOldEpoch } from '../../../../views/status/staleLeaders';
 import { causesOf } from '../../diagnosis/causes';
 import { leaderCandidates } from '../../partition/nextLeader';
 import {

@@ -1,5 +1,5 @@
-import { inContainer } from '../../../../sim/model/addresses';
-import { hostNamesOf, type PublishedPort } from '../../../../sim/model/containers';
+import { inContainer } from '../../../sim/model/addresses';
+import { hostNamesOf, type PublishedPort } from '../../../sim/model/containers';
 import {
   controllerListenerNames,
   endpointText,
@@ -7,8 +7,8 @@ import {
   type Listener,
   parseListeners,
   protocolOf,
-} from '../../../../sim/model/listeners';
-import { computerName } from '../../../../sim/model/network';
+} from '../../../sim/model/listeners';
+import { computerName } from '../../../sim/model/network';
 import { type KafkaContainer, type TrialNetwork, withSettings } from './trialNetwork';
 
 /** One way to repair the addresses of all brokers. It may fail, so the caller tests the result. */

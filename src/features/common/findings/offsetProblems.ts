@@ -11,7 +11,7 @@ import { offsetsTopic } from '../../../sim/model/topicNames';
 import { endOfEpoch } from '../../../sim/rules/lineage';
 import { commandOrReason } from '../../../sim/story/causeText';
 import { lossReason, lossSummary, neededEvents } from '../../../sim/story/lossText';
-import { knownLog } from '../../common/command/cluster/knownLog';
+import { knownLog } from '../command/cluster/knownLog';
 import { shownOffsets } from './groups';
 
 /** Why a group's lag does not say what it will read. `--format json` prints these fields. */

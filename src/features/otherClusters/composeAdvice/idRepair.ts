@@ -1,5 +1,5 @@
-import type { Phrase } from '../../../../base/text/phrase';
-import type { Container } from '../../../../sim/model/containers';
+import type { Phrase } from '../../../base/text/phrase';
+import type { Container } from '../../../sim/model/containers';
 import type { ContainerChange } from './fileEdits';
 import { type KafkaContainer, withSettings } from './trialNetwork';
 

@@ -1,6 +1,6 @@
-import type { Phrase } from '../../../../base/text/phrase';
-import type { Container, PublishedPort } from '../../../../sim/model/containers';
-import { parseListeners } from '../../../../sim/model/listeners';
+import type { Phrase } from '../../../base/text/phrase';
+import type { Container, PublishedPort } from '../../../sim/model/containers';
+import { parseListeners } from '../../../sim/model/listeners';
 import type { KafkaContainer } from './trialNetwork';
 
 /** A change of a compose file. */

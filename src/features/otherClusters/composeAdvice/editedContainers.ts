@@ -1,8 +1,8 @@
-import type { Phrase } from '../../../../base/text/phrase';
-import { dirsAfterReplacement } from '../../../../sim/cluster/containers/volumes';
-import { type Container, type ContainerSpec, splitContainer } from '../../../../sim/model/containers';
-import { isInternalTopic } from '../../../../sim/model/topicNames';
-import type { ClusterView } from '../../../../sim/model/turn';
+import type { Phrase } from '../../../base/text/phrase';
+import { dirsAfterReplacement } from '../../../sim/cluster/containers/volumes';
+import { type Container, type ContainerSpec, splitContainer } from '../../../sim/model/containers';
+import { isInternalTopic } from '../../../sim/model/topicNames';
+import type { ClusterView } from '../../../sim/model/turn';
 import type { FileEdit } from './fileEdits';
 
 // `docker compose up` replaces each container whose service was edited. Only its volumes outlive that.

@@ -1,15 +1,15 @@
-import type { Phrase } from '../../../../base/text/phrase';
-import { clusterMetadataDir, dataDirsOf, dirsAfterRemoval, mountOf } from '../../../../sim/cluster/containers/volumes';
-import { findingText, isRefusal, jmxAdvice } from '../../../../sim/model/composeFile';
+import type { Phrase } from '../../../base/text/phrase';
+import { clusterMetadataDir, dataDirsOf, dirsAfterRemoval, mountOf } from '../../../sim/cluster/containers/volumes';
+import { findingText, isRefusal, jmxAdvice } from '../../../sim/model/composeFile';
 import {
   type Container,
   generatedHostName,
   hostNamesOf,
   mayBeComputer,
   type Project,
-} from '../../../../sim/model/containers';
-import { ipLiteralOf } from '../../../../sim/model/network';
-import { kafkaImageOf, zooKeeperImageOf } from '../../../otherClusters/compose/images';
+} from '../../../sim/model/containers';
+import { ipLiteralOf } from '../../../sim/model/network';
+import { kafkaImageOf, zooKeeperImageOf } from '../compose/images';
 import type { TrialNetwork } from './trialNetwork';
 
 /** A statement about a line of a compose file. */

@@ -1,9 +1,9 @@
-import { Addresses, type ClientLocation, inContainer } from '../../../../sim/model/addresses';
-import type { ClusterNode } from '../../../../sim/model/cluster';
-import type { Container, KafkaProgram, Project } from '../../../../sim/model/containers';
-import type { Listeners } from '../../../../sim/model/listeners';
-import type { Destination } from '../../../../sim/model/network';
-import type { ClusterView } from '../../../../sim/model/turn';
+import { Addresses, type ClientLocation, inContainer } from '../../../sim/model/addresses';
+import type { ClusterNode } from '../../../sim/model/cluster';
+import type { Container, KafkaProgram, Project } from '../../../sim/model/containers';
+import type { Listeners } from '../../../sim/model/listeners';
+import type { Destination } from '../../../sim/model/network';
+import type { ClusterView } from '../../../sim/model/turn';
 
 /** A container that runs Kafka. */
 export type KafkaContainer = Container & { readonly program: KafkaProgram };

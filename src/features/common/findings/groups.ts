@@ -13,8 +13,8 @@ import { knowledgeOf } from '../../../sim/model/knowledge';
 import { emptyLog, type ReplicaLog } from '../../../sim/model/log';
 import { offsetsTopic } from '../../../sim/model/topicNames';
 import type { ClusterView } from '../../../sim/model/turn';
-import { knownLog } from '../../common/command/cluster/knownLog';
-import { partitionLags } from '../../common/command/cluster/partitionLags';
+import { knownLog } from '../command/cluster/knownLog';
+import { partitionLags } from '../command/cluster/partitionLags';
 import { refusesCommits } from './internalTopics';
 
 /** A consumer group and how far it has read. `--format json` prints these fields. */

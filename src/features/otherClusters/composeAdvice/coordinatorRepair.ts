@@ -1,13 +1,13 @@
-import { configuredId } from '../../../../sim/cluster/configs/checkNodeFile';
-import type { ContainerNetwork } from '../../../../sim/model/containerNetwork';
-import type { Container } from '../../../../sim/model/containers';
+import { configuredId } from '../../../sim/cluster/configs/checkNodeFile';
+import type { ContainerNetwork } from '../../../sim/model/containerNetwork';
+import type { Container } from '../../../sim/model/containers';
 import {
   addressText,
   controllerListener,
   controllerListenerNames,
   endpointText,
   parseListeners,
-} from '../../../../sim/model/listeners';
+} from '../../../sim/model/listeners';
 import type { ContainerChange } from './fileEdits';
 import { type KafkaContainer, withSettings } from './trialNetwork';
 

@@ -1,22 +1,22 @@
-import { logFacts } from '../../../../base/profiles/logFacts';
-import { countPhrase, type Phrase } from '../../../../base/text/phrase';
-import { basename } from '../../../../host/paths';
-import { effectiveMinIsr } from '../../../../sim/log/replication';
-import { findingText, isRefusal, placeOf } from '../../../../sim/model/composeFile';
-import { ContainerNetwork } from '../../../../sim/model/containerNetwork';
-import type { Container, Project } from '../../../../sim/model/containers';
-import { addressConfigs, parseListeners } from '../../../../sim/model/listeners';
-import { offsetsTopic, transactionsTopic } from '../../../../sim/model/topicNames';
-import type { ClusterView } from '../../../../sim/model/turn';
-import { clientLocation } from '../../../../storage/sessions/clientPlace';
-import { suggested } from '../../../common/command/hints/suggestedCommand';
+import { logFacts } from '../../../base/profiles/logFacts';
+import { countPhrase, type Phrase } from '../../../base/text/phrase';
+import { basename } from '../../../host/paths';
+import { effectiveMinIsr } from '../../../sim/log/replication';
+import { findingText, isRefusal, placeOf } from '../../../sim/model/composeFile';
+import { ContainerNetwork } from '../../../sim/model/containerNetwork';
+import type { Container, Project } from '../../../sim/model/containers';
+import { addressConfigs, parseListeners } from '../../../sim/model/listeners';
+import { offsetsTopic, transactionsTopic } from '../../../sim/model/topicNames';
+import type { ClusterView } from '../../../sim/model/turn';
+import { clientLocation } from '../../../storage/sessions/clientPlace';
+import { suggested } from '../../common/command/hints/suggestedCommand';
 import {
   creationSettings,
   fewReplicasText,
   fittingSettings,
   impossibleTopicText,
   internalTopics,
-} from '../internalTopics';
+} from '../../common/findings/internalTopics';
 import { type Audience, addressEdits, addressMistakes, signsOfHostClients } from './addressMistakes';
 import { clientProblem, clientsOf, isServed, workingServers } from './clientRepair';
 import { coordinatorChanges } from './coordinatorRepair';

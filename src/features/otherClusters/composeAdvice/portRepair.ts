@@ -1,4 +1,4 @@
-import { type Container, type HostPort, isSamePort } from '../../../../sim/model/containers';
+import { type Container, type HostPort, isSamePort } from '../../../sim/model/containers';
 import { freePort } from './listenerRepair';
 import type { ComposeRemark } from './remarks';
 

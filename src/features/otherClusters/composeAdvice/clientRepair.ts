@@ -1,8 +1,8 @@
-import type { Address } from '../../../../base/protocol/network';
-import type { Phrase } from '../../../../base/text/phrase';
-import { type ClientLocation, inContainer } from '../../../../sim/model/addresses';
-import type { Bootstrap, Container } from '../../../../sim/model/containers';
-import { addressText, hostKind, parseListeners } from '../../../../sim/model/listeners';
+import type { Address } from '../../../base/protocol/network';
+import type { Phrase } from '../../../base/text/phrase';
+import { type ClientLocation, inContainer } from '../../../sim/model/addresses';
+import type { Bootstrap, Container } from '../../../sim/model/containers';
+import { addressText, hostKind, parseListeners } from '../../../sim/model/listeners';
 import type { FileEdit } from './fileEdits';
 import type { TrialNetwork } from './trialNetwork';
 

@@ -11,7 +11,7 @@ import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { offsetsTopic, transactionsTopic } from '../../../sim/model/topicNames';
 import type { ClusterView } from '../../../sim/model/turn';
 import { minIsrForWrites } from '../../../sim/rules/writes';
-import { confirmsWrites } from '../../common/obstacles/blockedWrites';
+import { confirmsWrites } from '../obstacles/blockedWrites';
 
 /** One of Kafka's own topics that the brokers cannot create, because it needs more replicas than there are brokers. */
 export interface ImpossibleTopic {

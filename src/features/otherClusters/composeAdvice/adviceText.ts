@@ -1,5 +1,5 @@
-import type { Phrase, Translator } from '../../../../base/text/phrase';
-import { computerName } from '../../../../sim/model/network';
+import type { Phrase, Translator } from '../../../base/text/phrase';
+import { computerName } from '../../../sim/model/network';
 import type { ComposeAdvice } from './advice';
 import { editText } from './fileEdits';
 import type { ComposeRemark } from './remarks';

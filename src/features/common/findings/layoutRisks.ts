@@ -5,7 +5,7 @@ import { type Partition, targetReplicas } from '../../../sim/model/cluster';
 import { isBroker } from '../../../sim/model/liveness';
 import { isInternalTopic, offsetsTopic, transactionsTopic } from '../../../sim/model/topicNames';
 import type { ClusterView } from '../../../sim/model/turn';
-import { sharedRackTest } from '../../common/harm/sharedRack';
+import { sharedRackTest } from '../harm/sharedRack';
 import { nameList } from './effects';
 
 const riskSentences = {
