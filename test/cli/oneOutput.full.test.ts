@@ -25,8 +25,14 @@ function examplesOf(name: string): readonly string[] {
   return shown.map((line) => line.trim()).filter((line) => !line.includes(' --real ') && !isDocument(line));
 }
 
+/** `kafka-lab test` prints how long each script, and all of them, took on this computer. */
+const withoutRunTimes = (text: string) => text.replaceAll(/(?<=^ok +\S+\.sh .*|\d failed in )\d+\.\d s\b/gm, 'TIME');
+
 /** Where a line ends, and the backslash that continues a command there, depend on the width. */
-const wordsOf = (text: string) => text.split(/\s+/).filter((word) => word !== '' && word !== '\\');
+const wordsOf = (text: string) =>
+  withoutRunTimes(text)
+    .split(/\s+/)
+    .filter((word) => word !== '' && word !== '\\');
 
 /** Runs lines on a terminal that is large enough for everything, and again from the same state into a pipe. */
 async function expectSameWords(setUp: readonly string[], lines: readonly string[], locale = 'en_US.UTF-8') {
