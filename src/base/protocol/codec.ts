@@ -1,3 +1,4 @@
+import { SmallCache } from '../smallCache';
 import { brokerIdList } from './fields';
 import { MalformedMessage, MessageReader, MessageWriter } from './messageBytes';
 import { type Codec, scalarDefault, typeCodec } from './scalarCodecs';
@@ -153,8 +154,7 @@ function nullArray(isNullable: boolean): null {
  * partitions have the same list.
  */
 function brokerList(isFlexible: boolean, isNullable: boolean): Codec {
-  const maxCached = 10_000;
-  const cached = new Map<string | null, Uint8Array>();
+  const cached = new SmallCache<string | null, Uint8Array>(10_000);
   const encode = (list: string | null): Uint8Array => {
     const part = new MessageWriter();
     const ids = list === null ? null : brokerIdList(list);
@@ -167,7 +167,6 @@ function brokerList(isFlexible: boolean, isNullable: boolean): Codec {
       const list = value as string | null;
       let bytes = cached.get(list);
       if (!bytes) {
-        if (cached.size >= maxCached) cached.clear();
         bytes = encode(list);
         cached.set(list, bytes);
       }

@@ -1,3 +1,5 @@
+import { SmallCache } from '../smallCache';
+
 /*
  * Types of the fields of requests and responses. In memory, the value of an enumeration is the name that Kafka's tools
  * use. Constants such as `resourceTypes` map these names to the numbers on the wire.
@@ -16,14 +18,13 @@ export const zeroUuid: Uuid = 'AAAAAAAAAAAAAAAAAAAAAA';
 export type BrokerIds = string;
 
 /** Even a big cluster usually has few different lists, so equal texts share one array. */
-const parsedIdLists = new Map<BrokerIds, readonly number[]>();
-const maxParsedIdLists = 10_000;
+const parsedIdLists = new SmallCache<BrokerIds, readonly number[]>(10_000);
 
 export function brokerIdList(text: BrokerIds): readonly number[] {
   let ids = parsedIdLists.get(text);
   if (ids === undefined) {
     ids = text === '' ? [] : text.split(',').map(Number);
-    if (parsedIdLists.size < maxParsedIdLists) parsedIdLists.set(text, ids);
+    parsedIdLists.set(text, ids);
   }
   return ids;
 }

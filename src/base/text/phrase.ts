@@ -127,6 +127,18 @@ export function joinPhrases(
   return phrases.length === 0 ? undefined : phrases.reduce((one, other) => [sentence, one, other]);
 }
 
+type MoreSentence = '{0}, and {1} more' | '{0} and {1} more';
+
+/** The items that a text lists, and the number of those that it leaves out, if there are any. */
+export function andMore(listed: Phrase, otherCount: number, sentence: MoreSentence = '{0}, and {1} more'): Phrase {
+  return otherCount > 0 ? [sentence, listed, otherCount] : listed;
+}
+
+/** At most `max` names, and the number of the others. */
+export function firstNames(names: readonly string[], max: number, sentence?: MoreSentence): Phrase {
+  return andMore(names.slice(0, max).join(', '), names.length - max, sentence);
+}
+
 /** What a command does. A `recovery` brings back nodes or links, or lets time pass. An `outage` ends a process. */
 export type Change = 'recovery' | 'outage';
 

@@ -1,4 +1,4 @@
-import { type Message, offering, type Phrase } from '../../base/text/phrase';
+import { firstNames, type Message, offering } from '../../base/text/phrase';
 import type { ClusterNode } from '../model/cluster';
 import { projectOf } from '../model/containers';
 import { hasProcess, isBroker } from '../model/liveness';
@@ -46,9 +46,7 @@ export function removeBroker(turn: Turn, broker: ClusterNode): Refusal | undefin
   if (turn.nodes().filter(isBroker).length === 1) return refused(['broker {0} is the only broker', id]);
   const replicas = [...turn.partitionsOnBroker(id)].flat().map(({ topic, partition }) => `${topic}-${partition}`);
   if (replicas.length > 0) {
-    const names = replicas.slice(0, maxListedPartitions).join(', ');
-    const more = replicas.length - maxListedPartitions;
-    const list: Phrase = more > 0 ? ['{0} and {1} more', names, more] : names;
+    const list = firstNames(replicas, maxListedPartitions, '{0} and {1} more');
     return refused(['broker {0} has replicas of {1}: move them first with kafka-reassign-partitions', id, list]);
   }
   // A running or paused broker is stopped first.

@@ -3,7 +3,7 @@ import { batchSize } from '../../base/protocol/recordBatch';
 import { BatchBuilder } from '../../base/protocol/records';
 import { sizeFailure } from '../log/append';
 import { type WritePosition, writeStatus } from '../log/confirmation';
-import { effectiveMinIsr, hasActiveLeader } from '../log/replication';
+import { hasActiveLeader, isBelowMinIsr } from '../log/replication';
 import type { Partition } from '../model/cluster';
 import type { TransactionExtraState, TransactionMetadata } from '../model/transactions';
 import type { ClusterView, Turn } from '../model/turn';
@@ -189,7 +189,7 @@ export function replicationStatus(
 
 /** Whether a leader answers and has enough in-sync replicas for acks=all. */
 export function acceptsAcksAll(view: ClusterView, partition: Partition): boolean {
-  return hasActiveLeader(view, partition) && partition.isr.length >= effectiveMinIsr(view, partition);
+  return hasActiveLeader(view, partition) && !isBelowMinIsr(view, partition);
 }
 
 /** Writes a state to the coordinator's log, or a tombstone for a Dead one. Returns its position, or the log's error. */

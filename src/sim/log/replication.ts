@@ -34,6 +34,11 @@ export function effectiveMinIsr(view: ClusterView, partition: Partition): number
   return requiredIsrSize(view, partition.topic, partition.leader, partition.replicas.length);
 }
 
+/** Whether the ISR is too small for a write with acks=all. */
+export function isBelowMinIsr(view: ClusterView, partition: Partition): boolean {
+  return partition.isr.length < effectiveMinIsr(view, partition);
+}
+
 /**
  * Whether the leader can answer. Its broker must run (the same condition as `isFetching`), its replica must be online,
  * and it must know that it leads.

@@ -1,3 +1,4 @@
+import { SmallCache } from '../../base/smallCache';
 import { currentHost } from '../../host/host';
 import type { Connection, Statement } from '../../host/interfaces/databases';
 import { countWork } from '../../host/process/workCount';
@@ -50,7 +51,7 @@ export class Statements {
   readonly reads: CachedReads;
 
   constructor(readonly db: Connection) {
-    const data = dataOfConnections.get(db) ?? { prepared: new Map(), reads: new CachedReads(db) };
+    const data = dataOfConnections.get(db) ?? { prepared: new SmallCache(maxPrepared), reads: new CachedReads(db) };
     dataOfConnections.set(db, data);
     this.prepared = data.prepared;
     this.reads = data.reads;
@@ -64,7 +65,6 @@ export class Statements {
       statement = this.db.prepare(text);
       const table = updatesCache ? undefined : writtenTablePattern.exec(text)?.[1];
       if (table !== undefined) statement = new WritingStatement(statement, this.reads, table);
-      if (this.prepared.size >= maxPrepared) this.prepared.clear();
       this.prepared.set(text, statement);
     }
     return statement;

@@ -1,6 +1,7 @@
 import { type Acks, brokerIdList } from '../../base/protocol/fields';
 import { appendTimeFlag } from '../../base/protocol/recordBatch';
 import type { Timestamp } from '../../base/protocol/timestamp';
+import { SmallCache } from '../../base/smallCache';
 import type { ClusterNode, Partition, Topic } from '../../sim/model/cluster';
 import type { CleanedLog, EpochStart, ReplicaLog, StoredBatch } from '../../sim/model/log';
 import { recordsOfRecipe } from './batchRecipe';
@@ -48,8 +49,7 @@ type PartitionLists = Pick<
 >;
 
 /** Parsed lists of broker ids. Even a big cluster has few different lists. */
-const listsCache = new Map<string, PartitionLists>();
-const maxCacheSize = 10_000;
+const listsCache = new SmallCache<string, PartitionLists>(10_000);
 
 function listsFromText(text: string): PartitionLists {
   let lists = listsCache.get(text);
@@ -63,7 +63,7 @@ function listsFromText(text: string): PartitionLists {
       addingReplicas: addingReplicas!,
       removingReplicas: removingReplicas!,
     };
-    if (listsCache.size < maxCacheSize) listsCache.set(text, lists);
+    listsCache.set(text, lists);
   }
   return lists;
 }

@@ -1,6 +1,7 @@
 import { hasOldEffect } from '../../base/oldEffects';
 import type { Profile } from '../../base/profiles/profile';
 import type { ScramCredential } from '../../base/protocol/security';
+import { SmallCache } from '../../base/smallCache';
 import type { Connection } from '../../host/interfaces/databases';
 import type { ScheduledAction } from '../../sim/model/actions';
 import { believedPartition, partitionInOldMetadata, type RememberedPast } from '../../sim/model/brokerBeliefs';
@@ -51,7 +52,7 @@ export class StateView extends LogsView implements ClusterView {
   } = {
     nodes: undefined,
     controller: undefined,
-    configs: new Map(),
+    configs: new SmallCache(maxCachedConfigs),
   };
   /** The ids of the cached nodes that are outdated. */
   private readonly changedNodes = new Set<number>();
@@ -251,7 +252,6 @@ export class StateView extends LogsView implements ClusterView {
     if (cached) return cached;
     const rows = this.sql('SELECT name, value FROM config WHERE type = ? AND resource = ?').raw().all(type, name);
     const found = new Map(rows as [string, string][]);
-    if (configs.size >= maxCachedConfigs) configs.clear();
     configs.set(key, found);
     return found;
   }

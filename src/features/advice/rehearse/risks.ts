@@ -1,6 +1,6 @@
 import { brokerIdList } from '../../../base/protocol/fields';
 import { partitionText } from '../../../base/protocol/topicPartition';
-import { countPhrase, type Phrase } from '../../../base/text/phrase';
+import { countPhrase, firstNames, type Phrase } from '../../../base/text/phrase';
 import { requiredIsrSize } from '../../../sim/log/replication';
 import { catchingUpUntilMs } from '../../../sim/model/catchUp';
 import type { ClusterNode } from '../../../sim/model/cluster';
@@ -62,7 +62,7 @@ export function surveyPartitions(view: ClusterView, lostIds: readonly number[] =
 export function outageRisks({ refusing }: PartitionSurvey): readonly Phrase[] {
   if (refusing.length === 0) return [];
   const count = countPhrase(refusing.length, 'partition');
-  return [['Writes with acks=all already fail or wait in {0}: {1}', count, firstNames(refusing)]];
+  return [['Writes with acks=all already fail or wait in {0}: {1}', count, firstNames(refusing, maxNamedPartitions)]];
 }
 
 /** The faults of the running brokers that `isAffected` selects, one sentence for each broker. */
@@ -114,7 +114,7 @@ export function reassignmentRisks(view: ClusterView): readonly Phrase[] {
   const moving = [...view.reassigningPartitions()].flat();
   if (moving.length === 0) return [];
   const sources = [...new Set(moving.flatMap(({ isr }) => isr))].sort((one, other) => one - other);
-  const names = firstNames(moving.map(partitionText));
+  const names = firstNames(moving.map(partitionText), maxNamedPartitions);
   return [
     ['The reassignment of {0} is unfinished. It must finish before broker {1} restarts.', names, sources.join(', ')],
   ];
@@ -126,10 +126,5 @@ export function onlyCopyText(ids: readonly number[], names: readonly string[]): 
     ids.length === 1
       ? 'Broker {0} has the only copy in sync of {1}. Records can be lost with its disk.'
       : 'Brokers {0} have the only copies in sync of {1}. Records can be lost with their disks.';
-  return [sentence, ids.join(', '), firstNames(names)];
-}
-
-function firstNames(names: readonly string[]): Phrase {
-  const first = names.slice(0, maxNamedPartitions).join(', ');
-  return names.length > maxNamedPartitions ? ['{0}, and {1} more', first, names.length - maxNamedPartitions] : first;
+  return [sentence, ids.join(', '), firstNames(names, maxNamedPartitions)];
 }

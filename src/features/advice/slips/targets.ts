@@ -1,5 +1,5 @@
 import { topicFilter } from '../../../base/jvm/topicFilter';
-import { countPhrase, type Phrase } from '../../../base/text/phrase';
+import { countPhrase, firstNames, type Phrase } from '../../../base/text/phrase';
 import { isInternalTopic } from '../../../sim/model/topicNames';
 import type { ClusterView } from '../../../sim/model/turn';
 import { storedGroups } from '../../common/findings/groups';
@@ -12,9 +12,7 @@ const maxShownNames = 4;
 
 /** Such as "2 topics (test-blue, test-red)". */
 export function countedNames(noun: 'topic' | 'group', names: readonly string[]): Phrase {
-  const shown = names.slice(0, maxShownNames).join(', ');
-  const more = names.length - maxShownNames;
-  return ['{0} ({1})', countPhrase(names.length, noun), more > 0 ? ['{0} and {1} more', shown, more] : shown];
+  return ['{0} ({1})', countPhrase(names.length, noun), firstNames(names, maxShownNames, '{0} and {1} more')];
 }
 
 /** kafka-topics reads the name of an existing topic as a pattern, in which even a dot is any character. */

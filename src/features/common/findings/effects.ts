@@ -1,6 +1,6 @@
 import { coordinatorPartition } from '../../../base/jvm/murmur2';
 import { partitionText } from '../../../base/protocol/topicPartition';
-import { countPhrase, joinPhrases, type Phrase } from '../../../base/text/phrase';
+import { countPhrase, firstNames, joinPhrases, type Phrase } from '../../../base/text/phrase';
 import { unelectableVoters, voters } from '../../../sim/cluster/kraft/quorum';
 import type { Partition } from '../../../sim/model/cluster';
 import { knowledgeOf } from '../../../sim/model/knowledge';
@@ -34,8 +34,7 @@ const maxNamed = 5;
 
 /** The first few names, and the number of the others. */
 export function nameList(names: readonly string[]): Phrase {
-  const first = names.slice(0, maxNamed).join(', ');
-  return names.length > maxNamed ? ['{0}, and {1} more', first, names.length - maxNamed] : first;
+  return firstNames(names, maxNamed);
 }
 
 /** The effects of all problems that the table of partitions does not show. */

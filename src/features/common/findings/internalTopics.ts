@@ -2,7 +2,7 @@ import type { NumberSetting } from '../../../base/profiles/settingValues';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { coordinatorAcks, runsNewCoordinator } from '../../../sim/coordinators/coordinatorWrites';
 import { partitionCountAtStart } from '../../../sim/coordinators/internalTopics';
-import { effectiveMinIsr, hasActiveLeader } from '../../../sim/log/replication';
+import { hasActiveLeader, isBelowMinIsr } from '../../../sim/log/replication';
 import type { ClusterNode, Partition } from '../../../sim/model/cluster';
 import { brokerSetting } from '../../../sim/model/effectiveConfig';
 import { knowledgeOf } from '../../../sim/model/knowledge';
@@ -135,7 +135,7 @@ export function impossibleTopicText({ topic, setting, replicationFactor, brokers
 
 /** Whether the coordinator that leads this partition of the offsets topic cannot complete a commit. */
 export function refusesCommits(view: ClusterView, partition: Partition): boolean {
-  const hasSmallIsr = hasActiveLeader(view, partition) && partition.isr.length < effectiveMinIsr(view, partition);
+  const hasSmallIsr = hasActiveLeader(view, partition) && isBelowMinIsr(view, partition);
   return hasSmallIsr && !storesState(view, partition);
 }
 

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../base/protocol/perTopic';
-import type { Phrase } from '../../../base/text/phrase';
+import { firstNames, type Phrase } from '../../../base/text/phrase';
 import { noLeader, type Partition } from '../../../sim/model/cluster';
 import { isOpenToClients } from '../../../sim/model/linkedNodes';
 import { isSameIncarnation } from '../../../sim/model/liveness';
@@ -59,9 +59,7 @@ export function staleLeaderTexts(leaders: readonly StaleLeader[]): readonly Phra
   return [...groupBy(leaders, ({ broker, isOffline }) => `${broker} ${isOffline}`).values()].map((alike) => {
     const { broker: id, isOffline } = alike[0]!;
     const names = alike.map(({ topic, partition }) => `${topic}-${partition}`);
-    const nameList = names.slice(0, maxListedPartitions).join(', ');
-    const more = names.length - maxListedPartitions;
-    const all: Phrase = more > 0 ? ['{0} and {1} more', nameList, more] : nameList;
+    const all = firstNames(names, maxListedPartitions, '{0} and {1} more');
     return isOffline
       ? ['Broker {0} still acts as the leader of {1}, although the controller lists no leader', id, all]
       : ['Two leaders: broker {0} still leads {1}, because it does not know about the election', id, all];

@@ -1,5 +1,5 @@
 import { brokerIdList } from '../../../base/protocol/fields';
-import { type Phrase, somePartitions } from '../../../base/text/phrase';
+import { andMore, type Phrase, somePartitions } from '../../../base/text/phrase';
 import { requiredIsrSize } from '../../../sim/log/replication';
 import { noLeader, type Partition } from '../../../sim/model/cluster';
 import { healthOf, type PartitionHealth } from '../../../sim/model/partitionHealth';
@@ -178,6 +178,5 @@ export function nameRow(groups: readonly PartitionGroup[]): Phrase {
     )
     .map(({ topic, number }) => `${topic}-${number}`);
   while (names.length > 1 && names.join(', ').length > maxListColumns) names.pop();
-  const otherCount = countOf(groups) - names.length;
-  return otherCount > 0 ? ['{0}, and {1} more', names.join(', '), otherCount] : names.join(', ');
+  return andMore(names.join(', '), countOf(groups) - names.length);
 }

@@ -2,8 +2,9 @@ import { byRules } from '../../../base/orderedRules';
 import { partitionText } from '../../../base/protocol/topicPartition';
 import { durationPhrase } from '../../../base/text/durations';
 import type { Sentence } from '../../../base/text/korean/sentences';
-import { offeredCommand, type Phrase, somePartitions } from '../../../base/text/phrase';
+import { andMore, offeredCommand, type Phrase, somePartitions } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
+import { pendingActions } from '../../../sim/model/actions';
 import type { DueCause } from '../../../sim/model/causes';
 import { noLeader } from '../../../sim/model/cluster';
 import { copyEndMs } from '../../../sim/model/copyRate';
@@ -59,8 +60,8 @@ export function pendingFindings(view: ClusterView, clockMode: ClockMode): readon
   const findings = [...(alike.length > 0 ? [awaitedFinding(view, alike)] : unnoticedFailures(view))];
   if (scheduled?.cause.rule === 'scheduled') {
     const first = shellText(scheduled.cause.words);
-    const furtherCount = view.scheduledActions().filter(({ problem }) => !problem).length - 1;
-    const command: Phrase = furtherCount > 0 ? ['{0}, and {1} more', first, furtherCount] : first;
+    const furtherCount = pendingActions(view).length - 1;
+    const command = andMore(first, furtherCount);
     findings.push({ text: ['Pending, due in {0}: {1}', durationPhrase(scheduled.atMs - view.nowMs), command] });
   }
   return last ? [...findings, { text: waitAdvice(waitMsFor(view, last), clockMode) }] : findings;

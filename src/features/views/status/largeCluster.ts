@@ -2,7 +2,7 @@ import { byRules } from '../../../base/orderedRules';
 import { groupBy } from '../../../base/protocol/perTopic';
 import type { Sentence } from '../../../base/text/korean/sentences';
 import type { Paint } from '../../../base/text/paint';
-import type { Phrase } from '../../../base/text/phrase';
+import { firstNames, type Phrase } from '../../../base/text/phrase';
 import { tableLines } from '../../../base/text/table';
 import type { Canvas } from '../../common/command/printing/canvas';
 import { type BrokerOverview, stateWord, urgencyOf } from '../../common/findings/brokers';
@@ -56,9 +56,7 @@ export function problemTable(rows: readonly ProblemRow[], topicCount: number, ca
   const topicsText = (names: readonly string[]): Phrase => {
     if (names.length === topicCount && topicCount > 2) return ['all {0}', topicCount];
     const list = names.slice(0, maxTopicColumns).join(', ');
-    return list.length <= maxTopicColumns || names.length === 1
-      ? list
-      : ['{0} and {1} more', names[0]!, names.length - 1];
+    return list.length <= maxTopicColumns || names.length === 1 ? list : firstNames(names, 1, '{0} and {1} more');
   };
   const cells = rows.map(({ kind, brokerIds, count, topics }) => {
     const [sentence, tone] = problemWords[kind];

@@ -1,6 +1,6 @@
 import { wrapWords } from '../../../base/text/columns';
 import { printEnvelope } from '../../../base/text/envelope';
-import { english, type Message, type Phrase, type Translator } from '../../../base/text/phrase';
+import { english, firstNames, type Message, type Phrase, type Translator } from '../../../base/text/phrase';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../sim/model/turn';
 import { clusterFileIn, startedLabIds } from '../../../storage/locations/clusterPaths';
@@ -175,8 +175,7 @@ function notEnforcedLines(all: readonly NotEnforced[], { paint, translate, colum
   };
   const sorted = all.toSorted((one, other) => Number(one.kind === 'setting') - Number(other.kind === 'setting'));
   const labels = [...new Set(sorted.map((each) => translate(labelOf(each))))];
-  const listed = labels.slice(0, maxLabels).join(', ');
-  const list: Phrase = labels.length > maxLabels ? ['{0}, and {1} more', listed, labels.length - maxLabels] : listed;
+  const list = firstNames(labels, maxLabels);
   return wrapWords(
     paint.warning(translate(['Stored, but not enforced here: {0}', list])),
     columns ?? Number.POSITIVE_INFINITY,

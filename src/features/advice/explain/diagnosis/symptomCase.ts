@@ -1,5 +1,5 @@
 import type { Phrase } from '../../../../base/text/phrase';
-import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
+import { hasActiveLeader, isBelowMinIsr } from '../../../../sim/log/replication';
 import type { Partition } from '../../../../sim/model/cluster';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { allowsTrials } from '../../../common/command/cluster/trialLimit';
@@ -47,6 +47,6 @@ export function caseOf(view: StoredCluster, symptom: Symptom, maxListedRecords: 
 }
 
 function waitsForFollower(view: StoredCluster, kind: Symptom['kind'], partition: Partition): boolean {
-  if (kind === 'no-writes') return partition.isr.length < effectiveMinIsr(view, partition);
+  if (kind === 'no-writes') return isBelowMinIsr(view, partition);
   return kind === 'waiting-move' || kind === 'small-isr';
 }

@@ -1,7 +1,7 @@
 import { coordinatorPartition } from '../../../../base/jvm/murmur2';
 import { partitionText } from '../../../../base/protocol/topicPartition';
 import { countPhrase, nodePhrase, type Phrase } from '../../../../base/text/phrase';
-import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
+import { hasActiveLeader, isBelowMinIsr } from '../../../../sim/log/replication';
 import { quotasOf } from '../../../../sim/log/replicationThrottle';
 import { writesAboveThrottle } from '../../../../sim/log/throttledCopies';
 import { noLeader, type Partition } from '../../../../sim/model/cluster';
@@ -65,7 +65,7 @@ function refusalFacts(view: StoredCluster, partition: Partition): readonly Phras
   if (unmeetableSizeLimit(view, partition) !== undefined)
     return [['The leader of {0} refuses every record as too large.', name]];
   if ((isInternalTopic(partition.topic) ? storesState : confirmsWrites)(view, partition)) return [];
-  const isTooSmall = partition.isr.length < effectiveMinIsr(view, partition);
+  const isTooSmall = isBelowMinIsr(view, partition);
   return [[isTooSmall ? '{0} refuses writes with acks=all.' : 'Writes to {0} with acks=all wait.', name]];
 }
 

@@ -2,7 +2,7 @@ import { byRules } from '../../../../base/orderedRules';
 import { groupBy } from '../../../../base/protocol/perTopic';
 import { partitionText } from '../../../../base/protocol/topicPartition';
 import { countPhrase, joinPhrases, type Phrase } from '../../../../base/text/phrase';
-import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
+import { hasActiveLeader, isBelowMinIsr } from '../../../../sim/log/replication';
 import { noLeader, type Partition } from '../../../../sim/model/cluster';
 import { hasReplicaOutOfSync } from '../../../../sim/model/partitionHealth';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
@@ -85,7 +85,7 @@ export function troubleOf(view: StoredCluster, partition: Partition): TroubleKin
 export function awaitedBrokers(view: StoredCluster, partition: Partition, kind: string): readonly number[] {
   const { leader, replicas, isr } = partition;
   if (!hasActiveLeader(view, partition)) return leader === noLeader ? leaderCandidates(partition) : [leader];
-  const needsMore = kind !== 'no-writes' || isr.length < effectiveMinIsr(view, partition);
+  const needsMore = kind !== 'no-writes' || isBelowMinIsr(view, partition);
   return [...replicas.filter((id) => needsMore && !isr.includes(id)), ...hangingFollowers(view, partition)];
 }
 

@@ -1,5 +1,5 @@
 import { shortened } from '../../../../base/text/columns';
-import { countPhrase, joinPhrases, type Phrase } from '../../../../base/text/phrase';
+import { andMore, countPhrase, joinPhrases, type Phrase } from '../../../../base/text/phrase';
 import type { RecordCause } from '../../../../sim/model/records';
 import { offsetsTopic } from '../../../../sim/model/topicNames';
 import type { RecordText } from '../../../common/command/printing/recordText';
@@ -69,7 +69,7 @@ export function lossText({ lost, lostCount, acknowledgedCount }: LostRecords, to
     'You lose {0} ({1} acknowledged): {2}.',
     countPhrase(lostCount, 'record'),
     acknowledgedCount,
-    lostCount > maxListedRecords ? ['{0}, and {1} more', recordList, lostCount - maxListedRecords] : recordList,
+    andMore(recordList, lostCount - maxListedRecords),
   ];
 }
 

@@ -2,7 +2,7 @@ import { isFailure } from '../../../../base/protocol/errors';
 import { nextExpiryMs } from '../../../../sim/cluster/nodes';
 import { appendBatch } from '../../../../sim/log/append';
 import { leaderLog } from '../../../../sim/log/read';
-import { effectiveMinIsr } from '../../../../sim/log/replication';
+import { effectiveMinIsr, isBelowMinIsr } from '../../../../sim/log/replication';
 import type { Partition } from '../../../../sim/model/cluster';
 import { minInsyncReplicas } from '../../../../sim/model/effectiveConfig';
 import { findPartition } from '../../../../sim/model/findPartition';
@@ -147,7 +147,7 @@ export function tryWaitingWrite(session: ClusterSession, partition: Partition): 
   const outcomeIn = (view: ClusterView): WaitingOutcome | undefined => {
     const now = findPartition(view, partition);
     if (now?.leader !== partition.leader) return undefined;
-    if (now.isr.length < effectiveMinIsr(view, now)) return 'fails-later';
+    if (isBelowMinIsr(view, now)) return 'fails-later';
     if (leaderLog(view, now).highWatermark < endOffset) return 'times-out';
     // A slow follower that cannot be removed gets the record in the end, but a request may have timed out by then.
     return reachesController(view, now.leader) ? 'succeeds-later' : 'may-time-out';

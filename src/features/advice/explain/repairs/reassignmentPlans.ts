@@ -3,7 +3,7 @@ import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { addNodeProblem, nextBrokerId } from '../../../../sim/cluster/membership';
 import { spreadOrder } from '../../../../sim/cluster/placement/shiftedPlacer';
 import { reassignmentZnode } from '../../../../sim/cluster/zookeeper/reassignmentZnode';
-import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
+import { effectiveMinIsr, hasActiveLeader, isBelowMinIsr } from '../../../../sim/log/replication';
 import { catchUpEndMs } from '../../../../sim/model/catchUp';
 import { type Partition, targetReplicas } from '../../../../sim/model/cluster';
 import { copyEndMs } from '../../../../sim/model/copyRate';
@@ -55,7 +55,7 @@ export function underMinimumLike(view: StoredCluster, first: Partition): readonl
 
 /** Whether `other` is under its minimum too, because it also has too few replicas or lacks the same broker. */
 function lacksReplicasLike(view: StoredCluster, first: Partition, other: Partition): boolean {
-  if (other.isr.length >= effectiveMinIsr(view, other)) return false;
+  if (!isBelowMinIsr(view, other)) return false;
   const isOutside = ({ replicas, isr }: Partition, id: number) => replicas.includes(id) && !isr.includes(id);
   if (!hasFewReplicas(view, first)) return first.replicas.some((id) => isOutside(first, id) && isOutside(other, id));
   return hasFewReplicas(view, other);

@@ -1,7 +1,7 @@
 import { groupBy } from '../../../../base/protocol/perTopic';
 import type { Phrase } from '../../../../base/text/phrase';
 import { dirsWithFault } from '../../../../sim/cluster/fullDisks';
-import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
+import { hasActiveLeader, isBelowMinIsr } from '../../../../sim/log/replication';
 import type { ClusterNode, Partition } from '../../../../sim/model/cluster';
 import { hasProcess, isBroker, isConsideredAlive, isController } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
@@ -54,7 +54,7 @@ export function* repairsBesidesRestoring(
         isSafe,
       };
   }
-  if (kind !== 'no-writes' || !partition || partition.isr.length >= effectiveMinIsr(view, partition)) return;
+  if (kind !== 'no-writes' || !partition || !isBelowMinIsr(view, partition)) return;
   const { leader } = partition;
   const alike = underMinimumLike(view, partition);
   const growth = moreReplicas(view, alike);

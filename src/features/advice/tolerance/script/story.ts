@@ -1,4 +1,4 @@
-import { joinPhrases, type Message, type Phrase, type Translator } from '../../../../base/text/phrase';
+import { andMore, joinPhrases, type Message, type Phrase, type Translator } from '../../../../base/text/phrase';
 import { noLeader } from '../../../../sim/model/cluster';
 import { isServed, misleadingBroker } from '../model/goals';
 import { isReverseOf, linksOf } from '../model/links';
@@ -232,5 +232,5 @@ export function storyText(
 /** "orders-0, orders-1 and 48 more". */
 export function namesPhrase(names: readonly string[]): Phrase {
   const first = joinPhrases(names.slice(0, 2), '{0}, {1}') ?? '';
-  return names.length > 2 ? ['{0} and {1} more', first, names.length - 2] : first;
+  return andMore(first, names.length - 2, '{0} and {1} more');
 }

@@ -1,3 +1,4 @@
+import { SmallCache } from '../../../../base/smallCache';
 import { commandNameIn } from '../../../../base/text/commandNames';
 import type { TypedCall } from '../../../../base/typedCall';
 import { readToolCall } from '../../../../kafka/tools/readToolCall';
@@ -19,15 +20,13 @@ export function isOurProgram(word: string): boolean {
 }
 
 /** After each typed line, a lab reads all commands of its step again. A reading depends only on the words. */
-const readCalls = new Map<string, TypedCall>();
-const maxReadCalls = 500;
+const readCalls = new SmallCache<string, TypedCall>(500);
 
 /** What a command line does, and to what. It runs nothing. Undefined for another program. */
 export function readCall(words: readonly string[]): TypedCall | undefined {
   const [program = '', ...argv] = words;
   if (!isOurProgram(program)) return undefined;
   const key = JSON.stringify(words);
-  if (readCalls.size > maxReadCalls) readCalls.clear();
   if (!readCalls.has(key)) readCalls.set(key, readAnew(commandNameIn(program), argv));
   return readCalls.get(key);
 }

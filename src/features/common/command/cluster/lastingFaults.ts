@@ -1,4 +1,4 @@
-import type { Phrase } from '../../../../base/text/phrase';
+import { andMore, type Phrase } from '../../../../base/text/phrase';
 import type { FaultKind } from '../../../../sim/model/faults';
 import type { ClusterView } from '../../../../sim/model/turn';
 import { isZooKeeperFault } from '../../../../sim/model/zooKeeperState';
@@ -22,6 +22,5 @@ export function lastingFaults(view: ClusterView): readonly string[] {
 }
 
 export function faultList(faults: readonly string[]): Phrase {
-  const named = faults.slice(0, maxNamedFaults).join('; ');
-  return faults.length > maxNamedFaults ? ['{0}, and {1} more', named, faults.length - maxNamedFaults] : named;
+  return andMore(faults.slice(0, maxNamedFaults).join('; '), faults.length - maxNamedFaults);
 }

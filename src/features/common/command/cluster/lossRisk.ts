@@ -1,5 +1,6 @@
 import type { Change } from '../../../../base/text/phrase';
 import { hasActiveLeader } from '../../../../sim/log/replication';
+import { pendingActions } from '../../../../sim/model/actions';
 import type { Partition } from '../../../../sim/model/cluster';
 import { uncleanElectionEnabled } from '../../../../sim/model/effectiveConfig';
 import { servingBrokerIds } from '../../../../sim/model/liveness';
@@ -16,9 +17,10 @@ export function partitionAtRisk(view: ClusterView, change: Change): Partition | 
   const keepsLeaders = change === 'recovery' && view.faults().length === 0 && view.controller.isAvailable(view);
   const steadyIds = keepsLeaders ? servingBrokerIds(view) : new Set<number>();
   // A command that waits because of --after can end any leader, and take the records of any replica.
-  const isAtRisk = view.scheduledActions().some(({ problem }) => !problem)
-    ? (each: Partition) => [...view.replicaLogs(each).values()].some(({ endOffset }) => endOffset > 0)
-    : (each: Partition) => lacksRecords(view, each, possibleLeaders(view, each, steadyIds));
+  const isAtRisk =
+    pendingActions(view).length > 0
+      ? (each: Partition) => [...view.replicaLogs(each).values()].some(({ endOffset }) => endOffset > 0)
+      : (each: Partition) => lacksRecords(view, each, possibleLeaders(view, each, steadyIds));
   const topics = view.topics().filter(({ deleting }) => !deleting);
   topics.sort((one, other) => Number(isInternalTopic(one.name)) - Number(isInternalTopic(other.name)));
   for (const topic of topics) {

@@ -1,4 +1,4 @@
-import { english, joinPhrases, type Phrase } from '../../../../../base/text/phrase';
+import { andMore, english, joinPhrases, type Phrase } from '../../../../../base/text/phrase';
 import { isBroker } from '../../../../../sim/model/liveness';
 import type { ClusterView } from '../../../../../sim/model/turn';
 import { explainCommand } from '../../../../common/command/hints/suggestedCommand';
@@ -28,8 +28,7 @@ export function blockedBy(effect: Phrase, blockers: Blockers, subject = ''): Rea
   const distinct = [...new Map(blockers.map((each) => [english(each), each])).values()];
   const named = joinPhrases(distinct.slice(0, maxBlockers));
   if (named === undefined) return undefined;
-  const causes: Phrase =
-    distinct.length > maxBlockers ? ['{0}, and {1} more', named, distinct.length - maxBlockers] : named;
+  const causes = andMore(named, distinct.length - maxBlockers);
   return explained(['{0}.', ['{0}: {1}', effect, causes]], subject);
 }
 
