@@ -10,6 +10,7 @@ import { StepCommands } from '../verdict/stepCommands';
 import { mayBeOwnWay } from '../verdict/stepMoment';
 import { textOf } from './labJson';
 import { type LabContext, withActiveLab } from './learnerActions';
+import { printRecovery } from './recoveryAdvice';
 
 /** `kafka-lab lab hint`: shows the next hint. */
 export function hint(context: CliContext, { format }: FormatOption): Promise<void> {
@@ -33,12 +34,12 @@ export function hint(context: CliContext, { format }: FormatOption): Promise<voi
     if ((isGoalReached || isDone) && !nextHint)
       return printer.print(['You have reached the goal of this step. Go on: kafka-lab lab next']);
     printer.printSilentSlips();
-    if (stuck?.files) return printer.printRecovery(stuck);
+    if (stuck?.files) return printRecovery(printer, stuck);
     if (!stuck) await printWeakerLines({ attempt, printer });
     // The details give away what the learner should discover, so they grow with the hints.
     printer.printOpenGoals(nextHint ? attempt.stepProgress.hints.length : attempt.step.goals.length);
     if (nextHint) printer.printHint(nextHint);
-    if (stuck) return printer.printRecovery(stuck);
+    if (stuck) return printRecovery(printer, stuck);
     if (nextHint) return printer.print(['Still stuck? kafka-lab lab hint']);
     return printLastAdvice({ attempt, printer });
   });

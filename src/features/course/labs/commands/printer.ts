@@ -11,22 +11,15 @@ import { type CheckResult, checkResultPhrase, checkResultText, countsLosses } fr
 import type { CliContext } from '../../../common/command/context';
 import { noteUncheckedOffer } from '../../../common/command/hints/lossWarning';
 import { forLearner } from '../../../common/command/hints/promptWords';
-import { isAtCoursePrompt } from '../../../common/command/hints/shellOffer';
 import { ShownCommands } from '../../../common/command/hints/shownCommands';
-import { explainCommand } from '../../../common/command/hints/suggestedCommand';
 import { isBesideGuide } from '../../../common/command/printing/guide';
 import { proseColumns } from '../../../common/command/printing/proseColumns';
-import { type Harm, harmMessage, isFinal } from '../../../common/harm/harm';
+import { harmMessage, isFinal } from '../../../common/harm/harm';
 import { lastingHarmSince } from '../../../common/harm/lastingHarm';
 import { type AnswerResult, isGuess, isPrediction, isRightChoice } from '../attempt/answers';
 import { isStillHidden } from '../attempt/hiddenBlocks';
-import type { Stuck } from '../attempt/labAdvisor';
 import type { LabAttempt, StepResult } from '../attempt/labAttempt';
-import { dueCards, type QuestionPlace } from '../attempt/review';
-import { outcomeOf, scoreText } from '../attempt/score';
-import { placeOnCorePath } from '../catalog/corePath';
-import { courseLabs, labsFrom, startCommand } from '../catalog/course';
-import { withLabProgress } from '../catalog/listedLab';
+import type { QuestionPlace } from '../attempt/review';
 import {
   blockFor,
   type ConsoleEntry,
@@ -40,15 +33,15 @@ import {
   questionsOf,
   type Step,
 } from '../format/lab';
-import { mistypedEdits, weakerLineAdvice } from '../operator/editNotes';
-import type { FileDamage } from '../operator/fileDamage';
+import { mistypedEdits } from '../operator/editNotes';
 import { earlyStartNote, failedStartNote } from '../operator/starts';
-import { commandsIn } from '../running/solutions';
 import { outlineOf } from '../verdict/callShape';
 import type { AdvisedCommand, StepCommand } from '../verdict/stepCommands';
-import { mayBeOwnWay, momentOf } from '../verdict/stepMoment';
+import { momentOf } from '../verdict/stepMoment';
 import { answerPlaceholder, withoutBackticksAndFullStop } from './askLearner';
+import { printLabEnd } from './labEnd';
 import { operatorSetUp } from './operatorShell';
+import { printRecovery } from './recoveryAdvice';
 import { hasLabSleep, withClockAdvance, withClockAdvanceInMarkdown } from './shownSleeps';
 
 /** Prints the texts of the active lab: steps, questions, hints, and the results of checks. */
@@ -66,8 +59,8 @@ export class LabPrinter {
 
   constructor(
     protected readonly context: CliContext,
-    protected readonly paint: Paint,
-    protected readonly attempt: LabAttempt,
+    readonly paint: Paint,
+    readonly attempt: LabAttempt,
   ) {
     this.translate = forLearner(context, translatorFor(attempt.progress.language));
     this.isBesideGuide = isBesideGuide(context);
@@ -194,7 +187,7 @@ export class LabPrinter {
       this.printSilentSlips();
       if (stuck && !stuck.harms && !stuck.files && checkResults.every(({ passed }) => passed))
         this.print(['All checks pass, but step {0} would not work with the cluster as it is now.', stuck.step]);
-      if (stuck) this.printRecovery(stuck);
+      if (stuck) printRecovery(this, stuck);
       else this.print(['The step is not done yet. Stuck? kafka-lab lab hint']);
       return;
     }
@@ -256,46 +249,6 @@ export class LabPrinter {
     return stepProgress.hasSolution || (!step.solution && !unansweredQuestion);
   }
 
-  /**
-   * Prints advice if the step's solution no longer works. The learner's command `mistake` broke the solution. The
-   * command `repair` makes it work again, and `remaining` then finishes the step. `wayBack` returns to a working state.
-   */
-  printRecovery({ mistake, repair, remaining = [], wayBack, harms, isBeyondRepair = false, files }: Stuck): void {
-    if (files) return this.printDamagedFiles(files, wayBack);
-    if (harms) return this.printHarm(harms, wayBack, isBeyondRepair);
-    if (mayBeOwnWay(this.attempt))
-      return this.printCommands(
-        ['Your way may work too. If you prefer the way of the solution, first run:'],
-        [repair ?? wayBack],
-      );
-    if (repair === undefined)
-      return this.print(['The solution of this step no longer works from here. Go back with: {0}', wayBack]);
-    const isNeededLater = mistake && remaining.findIndex((command) => command.endsWith(mistake)) > 0;
-    if (isNeededLater) this.print(['You ran this command too early or too often: {0}', mistake]);
-    else if (mistake) this.print(['The step went wrong at this command: {0}', mistake]);
-    this.printCommands(
-      [repair.includes(' undo ') ? 'Take back that command and the changes after it:' : 'To go on, run:'],
-      [repair],
-    );
-    const { step, progress } = this.attempt;
-    const shown = commandsIn(
-      step.parts.filter((part) => !this.hides(part)),
-      progress,
-    );
-    const advised = remaining.map((text) => ({ text, isHidden: this.hidesCommands && !shown.includes(text) }));
-    if (this.mayShowSolution) this.printCommands(['Then finish the step:'], advised);
-    this.print(['Or start the step again: {0}', wayBack]);
-  }
-
-  private printDamagedFiles(files: readonly FileDamage[], wayBack: string): void {
-    for (const { what, intactCopy } of files) {
-      this.printMistake(what, undefined);
-      if (intactCopy !== undefined) this.print(['{0} is an intact version, but it may lack your edits.', intactCopy]);
-    }
-    if (wayBack.endsWith(' reset')) this.print(['Repair the file, or start the step again: {0}', wayBack]);
-    else this.print(['The damage is older than this step. Repair the file, or go back: {0}', wayBack]);
-  }
-
   private printKeptFiles(): void {
     for (const { name, keptAs } of this.attempt.keptFiles.splice(0))
       this.print(['{0} is replaced. Your version is kept as {1}', name, keptAs]);
@@ -308,32 +261,6 @@ export class LabPrinter {
     const from = firstOffset ?? attempt.readStepStart((view) => view.past.nextOffset()) ?? 0;
     const note = attempt.read((view) => earlyStartNote(view, from, stepRunsIn(attempt.folder.path) ?? []));
     if (note) this.print(note);
-  }
-
-  /** Names the worst harm, because the others often follow from it. */
-  private printHarm(harms: readonly Harm[], wayBack: string, isBeyondRepair: boolean): void {
-    const harm = harms[0]!;
-    this.printMistake(['The checks pass, but {0}', harmMessage(harm)], undefined);
-    if (isFinal(harm))
-      return this.printSentence(
-        this.translate(['Real Kafka has no way back from that. Here you can start the step again: {0}', wayBack]),
-      );
-    if (isBeyondRepair)
-      return this.print(['The solution of this step no longer works from here. Go back with: {0}', wayBack]);
-    const edits = weakerLineAdvice(this.attempt, harm);
-    if (edits.length > 0) this.print(...edits);
-    else if (harm.repair) this.printCommands(['To go on, run:'], [harm.repair]);
-    else if (harm.kind === 'fewer-replicas') this.print(['Add the replicas again, with kafka-reassign-partitions.']);
-    else if (harm.kind === 'refuses-writes') this.print(this.adviceOnRefusal(harm.topic));
-    else this.print(['Restore the old value.']);
-    return this.print(['Or start the step again: {0}', wayBack]);
-  }
-
-  private adviceOnRefusal(topic: string): Phrase {
-    const advice: Phrase = ['The step is done when {0} accepts writes again.', topic];
-    // An operator has no `explain`.
-    if (this.attempt.lab.frontMatter.operator) return advice;
-    return ['{0} {1}', advice, ['Find a repair: {0}', explainCommand(topic)]];
   }
 
   /** A lab is a place to try things. So an ended outage or a risky setting only gets a remark. */
@@ -355,11 +282,11 @@ export class LabPrinter {
     if (deletion) this.print(['Deleted records do not count as lost, but {0}', harmMessage(deletion)]);
   }
 
-  protected get hidesCommands(): boolean {
+  get hidesCommands(): boolean {
     return this.attempt.step.parts.some((part) => this.hides(part));
   }
 
-  protected hides(part: Part): boolean {
+  hides(part: Part): boolean {
     return !this.showsAll && isStillHidden(this.attempt, part);
   }
 
@@ -424,50 +351,7 @@ export class LabPrinter {
 
   printEnd(): void {
     this.printKeptFiles();
-    const { id, title } = this.attempt.lab.frontMatter;
-    const { progress } = this.attempt;
-    const { score, stepsSkipped, solutions } = outcomeOf(progress);
-    const heading: Phrase = [
-      stepsSkipped > 0 ? 'You are at the end of "{0}", but you skipped steps.' : '"{0}" is done.',
-      title,
-    ];
-    this.print('');
-    this.printSentence(this.paint.heading(this.translate(heading)));
-    this.print([
-      'Score: {0}    Skipped steps: {1}    Opened solutions: {2}',
-      scoreText(score),
-      stepsSkipped,
-      solutions,
-    ]);
-    if (isAtCoursePrompt()) return;
-    const dueCount = dueCards(progress, this.context.wallClock()).length;
-    if (dueCount > 0) this.print(['Missed questions to review: {0}    Review them: kafka-lab lab review', dueCount]);
-    const [current, ...later] = labsFrom(courseLabs(this.context.packageFolder, 'en'), id);
-    const unfinished = withLabProgress(this.context, later)
-      .filter(({ state }) => state !== 'done')
-      .map(({ lab }) => lab);
-    const nextCore = current?.isCore ? unfinished.find(({ isCore }) => isCore) : undefined;
-    const endsCorePath = current?.isCore && !nextCore;
-    const place = endsCorePath ? placeOnCorePath(this.context) : undefined;
-    if (place) return this.printEndOfCorePath(place);
-    // A learner on the core path gets only the next lab of that path.
-    const next = nextCore ?? unfinished[0];
-    this.print([
-      'The next one: {0}    Leave the lab: kafka-lab lab quit',
-      next ? startCommand(next) : 'kafka-lab lab list',
-    ]);
-    const number = current?.number;
-    if (!nextCore && number !== undefined && next?.number !== undefined && next.number !== number + 1)
-      this.print(['The labs follow the order of kafka-lab lab list, not their numbers.']);
-  }
-
-  private printEndOfCorePath(place: Phrase): void {
-    this.print(
-      '',
-      this.paint.heading(this.translate(place)),
-      ['Practise its commands from memory: kafka-lab practice'],
-      ['More labs: kafka-lab lab list    Leave the lab: kafka-lab lab quit'],
-    );
+    printLabEnd(this, this.context);
   }
 
   printSection(title: Phrase, parts: readonly Part[]): void {
@@ -520,7 +404,7 @@ export class LabPrinter {
       .map((line) => codeIndent + line);
   }
 
-  private printSentence(text: string): void {
+  printSentence(text: string): void {
     this.print(...(this.context.isInteractive ? wrapLine(text, this.columns) : [text]));
   }
 

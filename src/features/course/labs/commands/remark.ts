@@ -1,6 +1,7 @@
 import type { CliContext } from '../../../common/command/context';
 import type { LabAttempt } from '../attempt/labAttempt';
 import type { Verdict } from '../verdict/verdict';
+import { printRecovery } from './recoveryAdvice';
 import { printerFor } from './screenPrinter';
 
 /** Tells the learner at the prompt that a start since `firstOffset` would have failed on a real cluster. */
@@ -14,7 +15,7 @@ export async function printEarlyStart(context: CliContext, attempt: LabAttempt, 
 export async function printRemark(context: CliContext, attempt: LabAttempt, verdict: Verdict): Promise<void> {
   const printer = await printerFor(context, attempt);
   if (verdict.kind === 'unfinished') printer.printUnfinished(verdict.failedCheck);
-  if (verdict.kind === 'harmful') printer.printRecovery(verdict.stuck);
+  if (verdict.kind === 'harmful') printRecovery(printer, verdict.stuck);
   // The page's guide marks the next command, and shows the question.
   if (verdict.kind === 'commandsRemain' && !printer.isBesideGuide) {
     const hasNewText = verdict.nextBlock && printer.printPortionAt(verdict.nextBlock);
