@@ -45,7 +45,7 @@ test('a broker that has missed three records is in sync when it has started', as
 test('a broker that has missed 500 MB needs 5 s, and knows that in advance', async () => {
   const lab = await afterMissing('2:1:3', write(500));
   expect(lab.withSession((session) => session.read((view) => catchingUpUntilMs(view, 1)! - view.nowMs))).toBe(5000);
-  expect(await lab.outputOf('kafka-lab explain pay-0')).toContain('broker 1 is still copying the missing');
+  expect(await lab.outputOf('kafka-lab explain pay-0')).toContain('Broker 1 is still copying the missing');
   expect(secondsToIsr(lab)).toBe(5);
   expect(await lab.outputOf('kafka-lab events')).not.toContain('throttle');
   await lab.ok('kafka-lab verify');
