@@ -36,6 +36,7 @@ export const distantTests: Readonly<Record<string, readonly string[]>> = {
 /** The nearest tests of the sources that have no folder in `test`. Both sides are beginnings of paths. */
 export const testsWithoutFolder: Readonly<Record<string, readonly string[]>> = {
   'src/features/common/activity/': ['test/features/course/learn/', 'test/features/waysIn/shell/'],
+  'src/features/common/findings/': ['test/features/views/', 'test/features/advice/explain/scenarios'],
   'src/features/common/obstacles/': [
     'test/features/common/checks/',
     'test/features/advice/explain/scenarios',

@@ -39,6 +39,8 @@ const withoutWarnings = [
   'features/course/labs/attempt/stepTrial.ts',
   'features/course/labs/commands/shownSleeps.ts',
   'features/course/labs/verdict/callShape.ts',
+  // A script that repeats the user's own commands
+  'features/waysIn/scripts/exportScript.ts',
   // Names of actions, which nobody reads
   'features/common/command/arguments/restartCall.ts',
   'features/course/labs/verdict/matchRuns.ts',
@@ -53,6 +55,7 @@ const withoutWarnings = [
   'features/otherClusters/composeAdvice/editedContainers.ts',
   // What to type in place of a program that is not simulated
   'features/waysIn/shell/missingPrograms.ts',
+  'features/waysIn/api/arguments.ts',
   'features/operations/clock/scriptDate.ts',
   'features/operations/docker/containerShell.ts',
   'features/operations/servers/startKafka.ts: printHintLine',

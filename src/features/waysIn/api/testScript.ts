@@ -1,6 +1,6 @@
 import { toText } from '../../../base/bytes';
 import { translatorFor } from '../../../base/text/language';
-import { shellText } from '../../../base/text/shell';
+import { shellLine, shellText } from '../../../base/text/shell';
 import { userText, withPlainLines } from '../../../base/text/userText';
 import { currentHost } from '../../../host/host';
 import type { ShellDisks, StubCall } from '../../../host/interfaces/shell';
@@ -71,7 +71,7 @@ export async function runTestScript(
     tools: {
       names: ['kafka-lab', ...toolNames],
       run: async (call, toolStreams) => {
-        if (file && needsProcess(call)) file.watcher.noteMissing(`kafka-lab ${call.argv[0]}`);
+        if (file && needsProcess(call)) file.watcher.noteMissing(shellLine`kafka-lab ${call.argv[0]!}`);
         const toolExitCode = await runToolOnTestCluster(runCall, call, toolStreams);
         hasEndedTool ||= toolExitCode === interruptedExitCode;
         return toolExitCode;

@@ -1,5 +1,5 @@
 import { english, type Message, type Phrase } from '../../../base/text/phrase';
-import { shellText } from '../../../base/text/shell';
+import { shellLine, shellText } from '../../../base/text/shell';
 import { withWriteErrors } from '../../../host/files/fileErrors';
 import { fileSystem } from '../../../host/host';
 import { dirname } from '../../../host/paths';
@@ -120,7 +120,7 @@ function scriptText(
   translate: (phrase: Phrase) => string,
 ): string {
   const comment = (phrase: Phrase) => `# ${translate(phrase)}`;
-  const advance = (ms: number) => `kafka-lab clock advance ${ms % 1000 === 0 ? `${ms / 1000}s` : `${ms}ms`}`;
+  const advance = (ms: number) => shellLine`kafka-lab clock advance ${ms % 1000 === 0 ? `${ms / 1000}s` : `${ms}ms`}`;
   const commands = steps.flatMap(({ pauseMs, command }) => [pauseMs > 0 ? advance(pauseMs) : undefined, command]);
   const lines = [
     '#!/usr/bin/env bash',

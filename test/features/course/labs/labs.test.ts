@@ -70,7 +70,11 @@ describe('a lab is refused', () => {
       { check: 'broker 2 running' },
       /already pass before its commands run/,
     ],
-    ['a check of an unknown property', { check: 'orders-0 leeder 1' }, /tried\.md:15: .*Did you mean .orders-0 leader 1/],
+    [
+      'a check of an unknown property',
+      { check: 'orders-0 leeder 1' },
+      /tried\.md:15: .*Did you mean .orders-0 leader 1/,
+    ],
     [
       'a hint that is never shown',
       { more: '### Hint if broker 3 stopped\n\nStart it.' },
