@@ -108,7 +108,8 @@ export const clientVersions = factsByRelease<ClientVersion>({
     listsTruncations: true,
     nodesShowFencing: false,
     legacyAdminLogger: 'kafka.admin.BrokerApiVersionsCommand$AdminClient',
-    callName: legacyCallName,
+    // Only a call that times out needs its name, so a function delays the loading of the names.
+    callName: (...call) => legacyCallName(...call),
     // The messages for an admin call that found no node, was not sent, or got no answer.
     noNodeTimeout: timedOutCall,
     noSendTimeout: timedOutCall,
@@ -150,7 +151,7 @@ export const clientVersions = factsByRelease<ClientVersion>({
     logsCommitTimeouts: true,
     transactionTimeout: transactionTimeout39,
     listsTruncations: false,
-    callName: driverCallName,
+    callName: (...call) => driverCallName(...call),
     noNodeTimeout: notSentMessages.noNodeTimeout,
     noSendTimeout: notSentMessages.noSendTimeout,
   },

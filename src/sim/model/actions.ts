@@ -48,8 +48,3 @@ export interface ScheduledAction {
   /** Why the action was impossible at its time. An action without it is pending. */
   readonly problem?: Message;
 }
-
-/** The scheduled actions that still wait for their time, the earliest first. */
-export function pendingActions(view: { scheduledActions(): readonly ScheduledAction[] }): readonly ScheduledAction[] {
-  return view.scheduledActions().filter(({ problem }) => !problem);
-}

@@ -150,6 +150,8 @@ export interface ClusterState extends LogView {
   forwardedRequests(): readonly ForwardedRequest[];
   /** The pending and the failed commands with `--after`, earliest first. */
   scheduledActions(): readonly ScheduledAction[];
+  /** The scheduled actions that still wait for their time, earliest first. */
+  pendingActions(): readonly ScheduledAction[];
   /** A named value that no record contains, such as the clock. */
   meta(name: string): string | undefined;
   /** The migration from ZooKeeper to KRaft: its phase, and the end of the metadata log when that phase began. */

@@ -1,5 +1,5 @@
 import { type Message, offeredCommand } from '../../base/text/phrase';
-import { type Action, pendingActions, type ScheduledAction } from '../model/actions';
+import type { Action, ScheduledAction } from '../model/actions';
 import type { Turn } from '../model/turn';
 import { nodeIdsOf, requireTargets, runAction } from './actions';
 import { RefusedStart } from './nodes';
@@ -14,7 +14,7 @@ const maxPending = 100;
  */
 export function scheduleAction(turn: Turn, planned: Omit<ScheduledAction, 'id'>): Message | undefined {
   requireTargets(turn, planned.action);
-  const pending = pendingActions(turn);
+  const pending = turn.pendingActions();
   if (pending.length >= maxPending)
     throw new RefusedOperation([
       '{0} actions are pending already. Cancel them: {1}',

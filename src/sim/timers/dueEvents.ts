@@ -9,7 +9,6 @@ import { groupEvents } from '../coordinators/groupDeadlines';
 import { transactionEvents } from '../coordinators/transactionEvents';
 import { copyReplicas, nextCopyMs } from '../log/dirMoves';
 import { fetchNewestWrites } from '../log/fastLoads';
-import { pendingActions } from '../model/actions';
 import { catchUpEndMs } from '../model/catchUp';
 import { controllerProfile } from '../model/controllerProfile';
 import { controllerSetting, decidingController } from '../model/effectiveConfig';
@@ -67,7 +66,7 @@ function quorumElections(view: ClusterView): readonly DueEvent[] {
 }
 
 function* nextScheduledAction(view: ClusterView): Iterable<DueEvent> {
-  const scheduled = pendingActions(view)[0];
+  const scheduled = view.pendingActions()[0];
   if (!scheduled) return;
   yield {
     atMs: Math.max(scheduled.atMs, view.nowMs),

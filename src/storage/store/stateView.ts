@@ -270,6 +270,10 @@ export class StateView extends LogsView implements ClusterView {
     });
   }
 
+  pendingActions(): readonly ScheduledAction[] {
+    return this.scheduledActions().filter(({ problem }) => !problem);
+  }
+
   configuredResources(type: StoredConfigType): readonly string[] {
     const query = 'SELECT DISTINCT resource FROM config WHERE type = ? ORDER BY resource';
     return this.cached('config', type, () => this.sql(query).pluck().all(type) as string[]);

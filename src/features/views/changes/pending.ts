@@ -4,7 +4,6 @@ import { durationPhrase } from '../../../base/text/durations';
 import type { Sentence } from '../../../base/text/korean/sentences';
 import { andMore, offeredCommand, type Phrase, somePartitions } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
-import { pendingActions } from '../../../sim/model/actions';
 import type { DueCause } from '../../../sim/model/causes';
 import { noLeader } from '../../../sim/model/cluster';
 import { copyEndMs } from '../../../sim/model/copyRate';
@@ -60,7 +59,7 @@ export function pendingFindings(view: ClusterView, clockMode: ClockMode): readon
   const findings = [...(alike.length > 0 ? [awaitedFinding(view, alike)] : unnoticedFailures(view))];
   if (scheduled?.cause.rule === 'scheduled') {
     const first = shellText(scheduled.cause.words);
-    const furtherCount = pendingActions(view).length - 1;
+    const furtherCount = view.pendingActions().length - 1;
     const command = andMore(first, furtherCount);
     findings.push({ text: ['Pending, due in {0}: {1}', durationPhrase(scheduled.atMs - view.nowMs), command] });
   }

@@ -1,6 +1,5 @@
 import type { Change } from '../../../../base/text/phrase';
 import { hasActiveLeader } from '../../../../sim/log/replication';
-import { pendingActions } from '../../../../sim/model/actions';
 import type { Partition } from '../../../../sim/model/cluster';
 import { uncleanElectionEnabled } from '../../../../sim/model/effectiveConfig';
 import { servingBrokerIds } from '../../../../sim/model/liveness';
@@ -18,7 +17,7 @@ export function partitionAtRisk(view: ClusterView, change: Change): Partition | 
   const steadyIds = keepsLeaders ? servingBrokerIds(view) : new Set<number>();
   // A command that waits because of --after can end any leader, and take the records of any replica.
   const isAtRisk =
-    pendingActions(view).length > 0
+    view.pendingActions().length > 0
       ? (each: Partition) => [...view.replicaLogs(each).values()].some(({ endOffset }) => endOffset > 0)
       : (each: Partition) => lacksRecords(view, each, possibleLeaders(view, each, steadyIds));
   const topics = view.topics().filter(({ deleting }) => !deleting);

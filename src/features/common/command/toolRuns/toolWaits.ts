@@ -5,7 +5,6 @@ import type { CommandState } from '../../../../host/interfaces/processes';
 import { currentCommand } from '../../../../host/process/commandState';
 import type { Streams } from '../../../../host/terminal/streams';
 import type { ToolContext } from '../../../../kafka/tools/tool';
-import { pendingActions } from '../../../../sim/model/actions';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { pollsToReact } from '../../../../storage/sessions/commandRecorder';
 import { currentRecorder, followForegroundScripts, isReplayed } from '../../../../storage/sessions/openSessions';
@@ -64,7 +63,7 @@ export function toolWaits(
     beginPacing: (needsEvenRate) => {
       const isLive = !isInner && !isClockManual && session.waits.beginPauses();
       // In cluster time, a pending action needs an even rate too: its failure must find records on their way.
-      session.isPaced = isLive || needsEvenRate || pendingActions(session.view).length > 0;
+      session.isPaced = isLive || needsEvenRate || session.view.pendingActions().length > 0;
       if (!session.isPaced) return 'each-second';
       return isLive ? 'real-time' : 'cluster-time';
     },
