@@ -7,7 +7,7 @@ import { bundle, lazyExports, projectFolder } from './bundles.mjs';
 /** What the first page and the everyday commands do not need. A module with a static import from others stays early. */
 const rareModules = [
   /^src\/features\/(?:advice|course\/(?:drills|exams|labs|learn|practice|share))\//,
-  /^src\/features\/\w+\/(?:checks|commandsOnPath|completion|copies|docker|servers|watch)\//,
+  /^src\/features\/\w+\/(?:checks|commandsOnPath|completion|copies|docker|scripts|servers|watch)\//,
   /^src\/features\/(?:operations\/setup\/initFromCompose|views\/picture\/(?:pageText|serve|svg))\.ts$/,
   /^src\/site\/(?:accident\/accidentFilm|lesson\/practiceLesson)\.ts$/,
   /^src\/kafka\/tools\/(?!(?:topics|console-producer|console-consumer)\/)[^/]+\/run\.ts$/,

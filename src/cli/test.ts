@@ -2,8 +2,8 @@ import { type Command, Option } from 'commander';
 import type { ProfileId } from '../base/profiles/profile';
 import { profiles } from '../base/profiles/profiles';
 import type { CliContext } from '../features/common/command/context';
-import { defaultLimitSeconds } from '../features/waysIn/scripts/scriptRun';
-import { runTests, type TestOptions } from '../features/waysIn/scripts/test';
+import { defaultLimitSeconds } from '../features/common/command/scripts/testedScript';
+import type { TestOptions } from '../features/waysIn/scripts/test';
 import { formatOption, invalidValue, seedNumber, wholeNumber } from './arguments';
 import { example } from './help';
 
@@ -44,7 +44,9 @@ export function addTestCommand(program: Command, context: CliContext): void {
         'kafka-lab test crash.sh --seeds 20',
       ),
     )
-    .action((paths: readonly string[], options: TestOptions) => runTests(context, paths, options));
+    .action(async (paths: readonly string[], options: TestOptions) =>
+      (await import('../features/waysIn/scripts/test')).runTests(context, paths, options),
+    );
 }
 
 function profileList(text: string, earlier: readonly ProfileId[] = []): readonly ProfileId[] {

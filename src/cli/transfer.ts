@@ -2,7 +2,6 @@ import type { Command } from 'commander';
 import type { CliContext } from '../features/common/command/context';
 import { exportLabOrCluster, importLabOrCluster } from '../features/course/labs/commands/transfer';
 import type { ForceOption } from '../features/operations/snapshots/transfer';
-import { exportScript } from '../features/waysIn/scripts/exportScript';
 import { example } from './help';
 
 /** `kafka-lab export`: writes the cluster, or the active lab, to one file. */
@@ -15,8 +14,10 @@ export function addExportCommand(program: Command, context: CliContext): void {
     .option('--script', 'write the commands that have made the cluster, as a script that is also a test')
     .option('--force', 'replace an earlier export; other files are never replaced')
     .addHelpText('after', example('kafka-lab export broken.klab', 'kafka-lab export --script broken.sh'))
-    .action((file: string, options: ForceOption & { readonly script?: boolean }) =>
-      options.script ? exportScript(context, file, options.force === true) : exportLabOrCluster(context, file, options),
+    .action(async (file: string, options: ForceOption & { readonly script?: boolean }) =>
+      options.script
+        ? (await import('../features/waysIn/scripts/exportScript')).exportScript(context, file, options.force === true)
+        : exportLabOrCluster(context, file, options),
     );
 }
 

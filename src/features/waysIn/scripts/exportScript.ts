@@ -12,12 +12,13 @@ import { suggestedCommand } from '../../common/command/hints/suggestedCommand';
 import { requireInstalledTool } from '../../common/command/installedTool';
 import { localized } from '../../common/command/language';
 import { printWrapped } from '../../common/command/printing/output';
+import { defaultLimitSeconds } from '../../common/command/scripts/testedScript';
 import { mayHavePassword, NoLinkPossible, readCluster } from '../../course/share/clusterLink';
 import type { ClusterLink } from '../../course/share/link';
 import { digestsOf, stepEndTimes, TooMuchWork } from '../../course/share/rebuild';
 import { endingOf, type ScriptEnding } from './finalChecks';
 import { inBuiltInShell } from './inBuiltInShell';
-import { defaultLimitSeconds, runScript } from './scriptRun';
+import { runScript } from './scriptRun';
 import { type ScriptStep, scriptStepsOf } from './scriptSteps';
 import { initWords } from './shellLines';
 

@@ -13,6 +13,7 @@ import { type CliContext, CliRefusal } from '../../common/command/context';
 import { suggestedCommand } from '../../common/command/hints/suggestedCommand';
 import { requireInstalledTool } from '../../common/command/installedTool';
 import { userLanguage } from '../../common/command/language';
+import { defaultLimitSeconds } from '../../common/command/scripts/testedScript';
 import { createLab } from '../../course/labs/commands/new';
 import { readFrontMatter, splitFrontMatter } from '../../course/labs/format/frontMatter';
 import { readConsoleGroups, readLab } from '../../course/labs/format/readLab';
@@ -25,7 +26,7 @@ import { digestsOf } from '../../course/share/rebuild';
 import { inBuiltInShell } from './inBuiltInShell';
 import { frontMatterOf, labBodyOf } from './labMarkdown';
 import { type OutlineStep, outlineOf } from './scriptOutline';
-import { defaultLimitSeconds, runScript, type TestScript } from './scriptRun';
+import { runScript, type TestScript } from './scriptRun';
 import { withInput } from './shellLines';
 import { readScript } from './testOneScript';
 

@@ -22,8 +22,6 @@ export interface TestScript extends TestChoices {
   readonly limitMs: number;
 }
 
-export const defaultLimitSeconds = 30;
-
 /** How a script has ended. */
 export interface ScriptEnd {
   /** Standard output and standard error, in their order. */

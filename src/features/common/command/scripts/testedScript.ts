@@ -41,3 +41,5 @@ export function removeSpareCluster(clusterPath: string): void {
   if (files.exists(clusterPath)) removeCluster(clusterPath);
   files.remove(spareMarkOf(clusterPath));
 }
+
+export const defaultLimitSeconds = 30;
