@@ -62,7 +62,7 @@ export const effectSentences = {
   'Without a leader: {0}.': '리더 없음: {0}',
   'Refusing writes with acks=all: {0}.': 'acks=all 쓰기 거부: {0}',
   'With a new leader: {0}.': '리더 바뀜: {0}',
-  'Under-replicated: {0} of {1} partitions.': '복제 부족: 파티션 {1}개 중 {0}개',
+  'Under-replicated: {0} of {1} partitions.': '복제 부족: 파티션 {1}개 중 {0}개.',
   'With other replicas: {0}.': '레플리카 바뀜: {0}',
   'Every partition of your topics has a leader again.': '내 토픽의 모든 파티션에 다시 리더가 있습니다.',
   'Your topics have enough replicas in sync for acks=all again.':
