@@ -18,12 +18,12 @@ const maxMegabytes = { oneTopic: 150, others: 300, sharedProcess: 400 };
 
 test('the list of measured commands is complete', () => {
   const measured = commandsByProfile.flatMap(([, steps]) => steps.map(([command]) => command));
-  // Labs, practice, drills and exams have their own small clusters. Endless commands cannot be measured like this.
+  // Labs, practice, drills, exams and tests have their own small clusters. Endless commands cannot be measured so.
   const endless = ['serve', 'shell', 'watch', 'web'];
   const leafCommands = commands
     .filter((name) => !endless.includes(name))
     .filter((name) => !commands.some((other) => other.startsWith(`${name} `)))
-    .filter((name) => !/^(?:lab|practice|drill|exam) /.test(name));
+    .filter((name) => !/^(?:lab|practice|drill|exam) |^test$/.test(name));
   expect(leafCommands.length).toBeGreaterThan(25);
   expect(leafCommands.filter((name) => !measured.some((line) => `${line} `.startsWith(`kafka-lab ${name} `)))).toEqual(
     [],

@@ -23,10 +23,11 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
     await terminal.run('kafka-lab init --seed 7 --clock script --force; clear');
   });
 
-  test('status fits the rows of the terminal, and keeps a row for the topic', async () => {
+  test('status fits the rows of the terminal, and keeps the brokers', async () => {
     await terminal.run(`kafka-topics ${server} --create --topic many --partitions 60`);
     const text = await terminal.run('kafka-lab status');
-    expect(text).toMatch(/^many +60$/m);
+    expect(text).toMatch(/^1 topic, 60 partitions: no problems$/m);
+    expect(text).toMatch(/^1, 2, 3 +running +20 of 20 +20 +20 /m);
     expect(text.split('\n').length).toBeLessThan(await terminal.screen.locator('.xterm-rows > *').count());
   });
 
