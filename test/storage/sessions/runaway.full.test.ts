@@ -68,7 +68,8 @@ describe('a bug of kafka-lab that repeats an event for ever', () => {
       const answer = await console.run(command);
       expect(answer.exitCode, command).toBe(0);
       expect(answer.err.trimEnd().split('\n'), command).toHaveLength(1);
-      expect(answer.err).toMatch(/time stands still, a bug in kafka-lab itself.*2026-01-01T00:00:30.000Z/);
+      expect(answer.err).toContain('time stands still, a bug in kafka-lab itself');
+      expect(answer.err).toContain(new Date(before + 30_000).toISOString());
       expect(await clusterTimeMs()).toBe(before + 29_999);
     }
     expect((await console.run('kafka-lab clock advance 1s')).exitCode).toBe(1);

@@ -284,7 +284,7 @@ describe('a copy of kafka-topics --describe alone', () => {
 
   test('does not call the target of a reassignment dead', () => {
     copyOf(topic('Leader: 4 Replicas: 4,5 Isr: 4 Adding Replicas: 5 Removing Replicas:'));
-    for (const command of ['status', 'explain a-0']) {
+    for (const command of ['status', 'explain a-0 --all']) {
       expect(lab(command).stdout).toContain('Broker 5 is the target of a reassignment');
       expect(lab(command).stdout).not.toContain('killed');
     }
@@ -324,7 +324,7 @@ describe('a copy of kafka-topics --describe alone', () => {
 
   test('takes the last member of an empty ISR from LastKnownElr', () => {
     copyOf(topic('Leader: none Replicas: 4,5 Isr: Elr: 4 LastKnownElr: 4'));
-    expect(lab('explain a-0').stdout).toContain('Last in the ISR: broker 4.');
+    expect(lab('explain a-0 --all').stdout).toContain('Last in the ISR: broker 4.');
   });
 
   test('judges plans', () => {

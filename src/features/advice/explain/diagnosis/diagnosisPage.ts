@@ -34,6 +34,11 @@ export function printDiagnosis(printer: ExplainPrinter, diagnosis: Diagnosis, de
   printFixes(printer, diagnosis, detail);
 }
 
+/** A follower that an imported cluster keeps out of the ISR may be catching up in the real one. */
+function hasUnknownCause({ because }: Diagnosis): boolean {
+  return because.some(([sentence]) => sentence === 'broker {0} was outside the ISR when the cluster was copied');
+}
+
 const downClauses: readonly string[] = ['{0} crashed at {1}', '{0} has been stopped since {1}', '{0} is not running'];
 
 function withOneRowForNodes({ because }: Diagnosis): readonly Phrase[] {
@@ -62,7 +67,12 @@ function printForecast(printer: ExplainPrinter, diagnosis: Diagnosis, isWhole: b
   } else if (endsAtMs && next === undefined) {
     printer.beginBlock(['Without a fix: it ends in {0}', durationPhrase(endsAtMs - nowMs)]);
   } else if (lookedUntilMs) printer.printText(horizonText(lookedUntilMs));
-  else if (endsAtMs !== undefined && repairs.length === 0 && diagnosis.kind !== 'no-broker')
+  else if (
+    endsAtMs !== undefined &&
+    repairs.length === 0 &&
+    diagnosis.kind !== 'no-broker' &&
+    !hasUnknownCause(diagnosis)
+  )
     printer.printText(['It does not end by itself.']);
   const ownLoss = next && next.lostCount > 0 ? [lossText(next, topicOf(diagnosis))] : [];
   for (const text of [...ownLoss, ...waitingLossTexts(outcome)]) printer.printPainted(text, 'bad', blockIndent);
