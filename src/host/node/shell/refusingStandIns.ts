@@ -54,6 +54,8 @@ esac
 _kl_rest=$PATH:
 while [ "$_kl_rest" ]; do
   _kl_in=\${_kl_rest%%:*}; _kl_in=\${_kl_in:-.} _kl_rest=\${_kl_rest#*:}
+  # An outer shell that has simulated this program keeps it simulated.
+  [ ! -s "$_kl_in/${dockerFolderMark}" ] || [ ! -e "$_kl_in/${name}" ] || exec "$_kl_in/${name}" "$@"
   [ -e "$_kl_in/${folderMark}" ] || [ -e "$_kl_in/${dockerFolderMark}" ] || [ ! -f "$_kl_in/${name}" ] ||
     [ ! -x "$_kl_in/${name}" ] || exec "$_kl_in/${name}" "$@"
 done
