@@ -50,9 +50,13 @@ class RecordClassifier {
     this.transactions = new TransactionEnds(view, partition);
   }
 
-  /** The records of a batch that remain after each cleaning. */
+  /** The records of a batch that remain after each cleaning. @throws DamagedRecords */
   remaining(batch: LedgerBatch): readonly RemainingRecords[] {
-    return this.isCleaned ? remainingRecordsOf(this.view, this.partition, batch) : [];
+    try {
+      return this.isCleaned ? remainingRecordsOf(this.view, this.partition, batch) : [];
+    } catch (error) {
+      throw asDamage(error, this.partition.topic, batch);
+    }
   }
 
   /** Returns a function that decides the state of each record of this batch. */
@@ -208,7 +212,13 @@ function* intactRecords(topic: string, batch: LedgerBatch): Iterable<LogRecord> 
     requireIntact(asRecordBatch(batch));
     yield* decodeRecords(batch);
   } catch (error) {
-    if (!(error instanceof CorruptBatchError)) throw error;
-    throw new DamagedRecords(`${topic}-${batch.partition}`, batch.baseOffset, error.message);
+    throw asDamage(error, topic, batch);
   }
+}
+
+/** Adds the place to the error of a corrupt batch. Any other error stays as it is. */
+function asDamage(error: unknown, topic: string, { partition, baseOffset }: LedgerBatch): unknown {
+  return error instanceof CorruptBatchError
+    ? new DamagedRecords(`${topic}-${partition}`, baseOffset, error.message)
+    : error;
 }
