@@ -13,6 +13,7 @@ import {
 } from '../features/common/command/commandStreams';
 import type { CliContext } from '../features/common/command/context';
 import { reportOldFile } from '../features/common/command/hints/oldFileHint';
+import { requireInstalledTool } from '../features/common/command/installedTool';
 import { terminalTranslator } from '../features/common/command/language';
 import { ownRows, printOwnMessage } from '../features/common/command/printing/ownText';
 import { reportFailure, reportLostOutput } from '../features/common/command/reportFailure';
@@ -215,6 +216,7 @@ async function runNamedCommand(name: string, argv: readonly string[], streams: S
       return await runClockProgram(argv.slice(1), streams, (own) => runNamedCommand(name, own, streams));
     }
     if (!isTool && argv[0] === serverProcessCommand) {
+      requireInstalledTool('serve');
       const { runServerProcess } = await import('../features/operations/servers/serverProcess');
       return await runServerProcess(await cliContext(argv.slice(1), streams, words));
     }
