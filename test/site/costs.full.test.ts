@@ -98,7 +98,12 @@ describe.skipIf(!browserPath)("the guide's buttons", { timeout: 300_000 }, () =>
     await visitor.press('Load the cluster: mine.klab');
     await visitor.waitForText(dialog, 'This ends the commands that run in the terminals');
     await visitor.press('Load the cluster', dialog);
-    await expect.poll(async () => (await runInEngine(page, `kafka-topics ${server} --list`)).output).toBe('orders\n');
+    // A command that looks too early would have the cluster open, and so prevent the import.
+    await expect
+      .poll(async () => `${await terminal.text()}\n${await second.text()}`)
+      .toMatch(/mine\.klab --force\n.*\$/s);
+    for (const each of [terminal, second]) await each.waitFor('prompt');
+    expect((await runInEngine(page, `kafka-topics ${server} --list`)).output).toBe('orders\n');
   });
 
   test('keep the result of a round in view', async () => {

@@ -76,18 +76,26 @@ export const hasTakenTerminal = (): boolean => openTerminals.value.some(isTaken)
 
 /** Presses Ctrl-C in each terminal that a command keeps, and waits until these commands have ended. */
 export async function freeAllTerminals(): Promise<void> {
-  const ends = openTerminals.value.filter(isTaken).map(
-    (view) =>
-      new Promise<void>((resolve) => {
-        const stop = view.state.subscribe((state) => {
-          if (state !== 'prompt') return;
-          stop();
-          resolve();
-        });
+  await Promise.all(openTerminals.value.map(endCommandIn));
+}
+
+/** A command that has just begun may still turn out to keep its terminal, or end by itself. */
+function endCommandIn(view: TerminalView): Promise<void> {
+  return new Promise((resolve) => {
+    let isInterrupted = false;
+    const check = (): void => {
+      if (isTaken(view)) {
+        if (isInterrupted) return;
+        isInterrupted = true;
         view.press('\u0003');
-      }),
-  );
-  await Promise.all(ends);
+      } else if (view.state.value !== 'running') {
+        for (const stop of stops) stop();
+        resolve();
+      }
+    };
+    const stops = [view.state.subscribe(check), waitingCommands.subscribe(check)];
+    check();
+  });
 }
 
 /** Like `runInTerminal`, but the command never waits for a terminal. It must need no input. */
