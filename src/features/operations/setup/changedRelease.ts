@@ -1,6 +1,6 @@
 import { modeNames } from '../../../base/profiles/profiles';
 import { unlessFailed } from '../../../base/unlessFailed';
-import { hasCurrentLayout } from '../../../storage/store/clusterFile';
+import { hasCurrentLayout, requireCluster } from '../../../storage/store/clusterFile';
 import type { CliContext } from '../../common/command/context';
 import { printWrapped } from '../../common/command/printing/output';
 import { removeSpareCluster } from '../../common/command/scripts/testedScript';
@@ -12,7 +12,10 @@ export async function notingChangedRelease(context: CliContext, init: () => Prom
   removeSpareCluster(path);
   // `init` itself reports a file that it cannot replace, and an old file must not be migrated first.
   const profileNow = () =>
-    unlessFailed(() => (hasCurrentLayout(path) ? context.withCluster(path, ({ view }) => view.profile) : undefined));
+    unlessFailed(() => {
+      requireCluster(path);
+      return hasCurrentLayout(path) ? context.withCluster(path, ({ view }) => view.profile) : undefined;
+    });
   const before = profileNow();
   await init();
   if (!before || before.id === profileNow()?.id) return;
