@@ -71,7 +71,7 @@ test('explain offers no election that fails after a cancelled reassignment', asy
   );
   expect(described).toContain('Leader: none\tReplicas: 2\tIsr: 1');
   const explained = await run('kafka-lab verify', 'kafka-lab explain t-0');
-  expect(explained).toContain('A cancelled reassignment has removed the replica of broker 1.');
+  expect(explained).toContain('A cancelled reassignment has removed the replica of broker 1 from the list.');
   expect(explained).not.toContain('kafka-leader-election');
   await run(`${describe} > saved.txt`, `${init} --like saved.txt`, 'kafka-lab verify');
 });
