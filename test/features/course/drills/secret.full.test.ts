@@ -1,11 +1,11 @@
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { kindOf, openCommands } from '../../../../src/features/course/drills/playing/moves';
 import { projectFolder } from '../../../process/sandbox';
+import { namesIn } from '../../../projectFiles';
 import { terminalFolder } from '../../advice/explain/terminalFolder';
 
-const drillNumbers = readdirSync(join(projectFolder, 'fixtures/drills'))
+const drillNumbers = namesIn(join(projectFolder, 'fixtures/drills'))
   .filter((name) => /^\d+-[\w-]+\.md$/.test(name))
   .map((name) => Number.parseInt(name, 10));
 

@@ -1,14 +1,14 @@
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { shellText } from '../../../../src/base/text/shell';
+import { namesIn } from '../../../projectFiles';
 import { Project } from './project';
 
 const folder = join(import.meta.dirname, '../../../process/plainScripts');
 
 // Another program's wait cannot move a simulated clock.
 const scriptsIn = (kind: string): string[] =>
-  readdirSync(join(folder, kind))
+  namesIn(join(folder, kind))
     .filter((name) => name.endsWith('.sh') && !name.includes('perl'))
     .map((name) => join(kind, name));
 
