@@ -57,7 +57,7 @@ async function expectSameWords(setUp: readonly string[], lines: readonly string[
   const piped = sandbox.shell(script, environment).stdout;
   for (const name of names()) rmSync(join(sandbox.folder, name), { recursive: true });
   for (const name of kept) cpSync(join(saved.folder, name), join(sandbox.folder, name), { recursive: true });
-  const shown = await sandbox.onTerminal(`stty cols 400 rows 3000; ${script}`, [], { ...environment, SHELL: 'bash' });
+  const shown = await sandbox.onTerminal(`stty cols 400 rows 3000; ${script}`, [], environment);
   // Each sitting of an exam has its own order of choices.
   const order = lines.some((line) => line.includes('exam start')) ? (words) => words.toSorted() : (words) => words;
   expect(order(wordsOf(shown)).join('\n')).toBe(order(wordsOf(piped)).join('\n'));

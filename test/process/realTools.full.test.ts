@@ -13,7 +13,7 @@ const list = 'kafka-topics --bootstrap-server localhost:9092 --list';
 const init = 'kafka-lab init --force --seed 1 --quiet';
 const simulated = `kafka-lab: this kafka-topics is simulated. Its cluster is in ${sandbox.home}\n`;
 const onTerminal = (line, environment = {}) =>
-  sandbox.onTerminal(line, [], { SHELL: '/bin/bash', LC_ALL: 'C', KAFKA_HOME: '', ...environment });
+  sandbox.onTerminal(line, [], { LC_ALL: 'C', KAFKA_HOME: '', ...environment });
 
 function writeProgram(path, text, mode = 0o755) {
   mkdirSync(dirname(at(path)), { recursive: true });

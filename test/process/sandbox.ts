@@ -255,6 +255,9 @@ export class Sandbox {
     // A command gets the colours of a usual terminal, wherever the tests run.
     const unwanted = ['KAFKA_LAB_DEBUG', 'NO_COLOR', 'FORCE_COLOR', 'CI'];
     const inherited = Object.entries(process.env).filter(([name]) => !unwanted.includes(name));
-    return { ...Object.fromEntries(inherited), TERM: 'xterm', KAFKA_LAB_HOME: this.home, ...more };
+    // `script` runs its command in $SHELL. bash makes a single command the terminal's foreground job, so that it counts
+    // as typed. dash starts it as its child, like a script.
+    const usualTerminal = { TERM: 'xterm', SHELL: '/bin/bash' };
+    return { ...Object.fromEntries(inherited), ...usualTerminal, KAFKA_LAB_HOME: this.home, ...more };
   }
 }
