@@ -1,10 +1,10 @@
 import { releases } from '../src/base/profiles/releases';
 import { type ShellToken, shellTokens } from '../src/base/text/typedWords';
 import type { TypedCall } from '../src/base/typedCall';
-import { isOurProgram, readCall } from '../src/features/common/command/arguments/readCall';
+import { readCall } from '../src/cli/readCall';
+import { isOurProgram } from '../src/features/common/command/arguments/kafkaCall';
 import { type ArgparseParser, argumentsOf } from '../src/kafka/parsing/argparseParser';
 import { toolSyntaxes } from '../src/kafka/tools/readToolCall';
-import './useOwnReader';
 
 /** An option with its values, or another word, as the shell's text has them. */
 type Group = readonly string[];

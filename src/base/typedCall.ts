@@ -55,6 +55,9 @@ export interface TypedCall extends ParsedWords {
   readonly changes: boolean;
 }
 
+/** What a command line does, and to what. It runs nothing. Undefined unless it calls kafka-lab or a tool of Kafka. */
+export type CallReader = (words: readonly string[]) => TypedCall | undefined;
+
 export const callOption = (name: string, value?: string): CallOption => ({
   name,
   value: value ?? '',

@@ -3,7 +3,6 @@ import type { Message } from '../base/text/phrase';
 import { ColourCodes } from '../base/text/visible';
 import { printNoticeForNodes } from '../features/advice/explain/hints/notices';
 import { activityIn, currentActivity } from '../features/common/activity/current';
-import { useOwnReader } from '../features/common/command/arguments/readCall';
 import {
   flushBeforeWait,
   hasColour,
@@ -56,7 +55,7 @@ export async function cliContext(
 ): Promise<CliContext> {
   const { output, isTerminal } = streams;
   const { userFolder } = await import('../storage/locations/userFolder');
-  useOwnReader((await import('../cli/readOwnCall')).readOwnCall);
+  const { readCall } = await import('../cli/readCall');
   // The random text marks kafka-lab's own colour codes, so that they differ from colour codes in a user's data.
   const codes = new ColourCodes(String(Math.random()).slice(2));
   const columns = terminalColumns(streams);
@@ -83,6 +82,7 @@ export async function cliContext(
     },
     runAttached: (name, words) => runCommand(name, words, streams),
     runAsProgram,
+    readCall,
     streams,
     runCaptured: (name, words) => {
       const { folder, environment, ownsProcess } = currentCommand();

@@ -1,6 +1,6 @@
 import { basename, dirname } from 'node:path';
 import type { Message } from '../base/text/phrase';
-import { ownOptionHelp } from '../cli/readOwnCall';
+import { ownOptionHelp } from '../cli/readCall';
 import { terminalTranslator } from '../features/common/command/language';
 import { withGitBashPathsRestored } from '../features/common/commandsOnPath/gitBashPaths';
 import { whyCallIsMistaken } from '../features/common/commandsOnPath/mistakenCall';

@@ -2,7 +2,6 @@ import { condense, isCause } from '../../src/features/course/labs/masks/condense
 import { maskOutput } from '../../src/features/course/labs/masks/masks';
 import { topicsPlacedAtRandom } from '../../src/features/course/labs/masks/placedAtRandom';
 import { RandomIds } from '../../src/features/course/labs/masks/randomIds';
-import '../useOwnReader';
 import { type ChanceAnswer, chanceAnswers } from './chance';
 import { withEachWarningOnce } from './connectionWarnings';
 import { knownDifferences } from './knownDifferences';

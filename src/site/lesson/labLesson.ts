@@ -99,7 +99,9 @@ const hiddenEntry: ShownEntry = { command: '', expectedOutput: '', isHidden: tru
 function toolHintsFor(attempt: LabAttempt, toWrite: readonly StepCommand[]): readonly (readonly ShownPart[])[] {
   const hinted = toWrite.filter(({ block }) => hintCountOf(attempt, block) > 0).map(({ text }) => text);
   if (hinted.length === 0) return [];
-  return [[{ kind: 'prose', text: richText(toolHint(hinted, translatorFor(attempt.progress.language))) }]];
+  return [
+    [{ kind: 'prose', text: richText(toolHint(hinted, translatorFor(attempt.progress.language), attempt.readCall)) }],
+  ];
 }
 
 function checkedGoals({ step, stepProgress: { checks } }: LabAttempt): ShownStep['goals'] {

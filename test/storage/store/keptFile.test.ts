@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { readCall } from '../../../src/cli/readCall';
 import { answerCall, runAsProgram, runCaptured } from '../../../src/entry/commands';
 import { Sandbox as LabSandbox } from '../../../src/features/course/labs/running/sandbox';
 import { createTestCluster } from '../../../src/features/waysIn/api/testCluster';
@@ -61,6 +62,7 @@ type Run = (script: string) => Promise<string>;
 
 const labHost = {
   runCall: answerCall,
+  readCall,
   withCluster: (path, action) => withSession(path, output, action),
   wallClock: Date.now,
   packageFolder: projectFolder,

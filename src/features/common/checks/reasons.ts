@@ -12,7 +12,7 @@ import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { causePhrase, commandOrReason } from '../../../sim/story/causeText';
 import { isrRemovals } from '../../../sim/story/partitionStory';
 import { zooKeeperFailureOf } from '../../../sim/story/zooKeeperFailure';
-import { readCall } from '../command/arguments/readCall';
+import { readKafkaCall } from '../command/arguments/kafkaCall';
 import { nodeProblem } from '../obstacles/nodeObstacles';
 import type { Obstacle, ObstacleTable } from '../obstacles/obstacle';
 import { fetchObstacle } from '../obstacles/replicaObstacles';
@@ -159,7 +159,7 @@ export function whyLeading(view: StoredCluster, partition: Partition): readonly 
   const problem = undetectedFailure(view, partition.leader);
   if (problem !== undefined) return [problem];
   const cause = causeOfLastElection(view, partition);
-  const isCreation = cause?.kind === 'command' && optionValue(readCall(cause.words), 'create') !== undefined;
+  const isCreation = cause?.kind === 'command' && optionValue(readKafkaCall(cause.words), 'create') !== undefined;
   if (isCreation && partition.leader !== noLeader)
     return [['broker {0} has been the leader since the topic was created', partition.leader]];
   return cause && partition.leader !== noLeader

@@ -1,5 +1,6 @@
 import { english, type Message, PhraseError, type ReplacedSentences } from '../../../base/text/phrase';
 import type { ColourCodes } from '../../../base/text/visible';
+import type { CallReader } from '../../../base/typedCall';
 import type { ToolCall, ToolResult } from '../../../host/interfaces/shell';
 import type { Key, KeyOptions } from '../../../host/interfaces/terminal';
 import type { ProgressReport } from '../../../host/terminal/progress';
@@ -33,6 +34,7 @@ export interface CliContext {
   readonly streams: Streams;
   /** Runs kafka-lab or a Kafka tool in this process, and returns its output. Closes every open session. */
   readonly runCaptured: (name: string, argv: readonly string[]) => Promise<ToolResult>;
+  readonly readCall: CallReader;
   readonly readInput: () => Promise<Uint8Array>;
   /** Usually ~/.local/share/kafka-lab. This folder remains when clusters are deleted. Undefined if there is none. */
   readonly userFolder: string | undefined;

@@ -1,3 +1,4 @@
+import type { CallReader } from '../../../base/typedCall';
 import { unlessFailed } from '../../../base/unlessFailed';
 import type { ClusterNode } from '../../../sim/model/cluster';
 import { isBroker } from '../../../sim/model/liveness';
@@ -21,11 +22,14 @@ import { loadSitting } from './sitting';
 export function worksNow(argv: readonly string[], context: CliContext): boolean {
   const words = (currentActivity().redirect?.(argv) ?? argv).filter((word) => word !== '--help');
   // The command itself reports a damaged file.
-  return unlessFailed(() => isOpen(words) && fitsLesson(words, context) && fitsCluster(words, context)) ?? true;
+  return (
+    unlessFailed(() => isOpen(words, context.readCall) && fitsLesson(words, context) && fitsCluster(words, context)) ??
+    true
+  );
 }
 
-function isOpen(words: readonly string[]): boolean {
-  if (isDrillRunning()) return kindOf(['kafka-lab', ...words]) !== 'closed';
+function isOpen(words: readonly string[], readCall: CallReader): boolean {
+  if (isDrillRunning()) return kindOf(['kafka-lab', ...words], readCall) !== 'closed';
   return !isClosedByExam(words) && !currentActivity().refusalOf?.(words);
 }
 

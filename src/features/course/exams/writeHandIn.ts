@@ -2,6 +2,7 @@ import { compareTexts } from '../../../base/compareTexts';
 import { thisRelease } from '../../../base/oldEffects';
 import { translatorFor } from '../../../base/text/language';
 import type { Message } from '../../../base/text/phrase';
+import type { CallReader } from '../../../base/typedCall';
 import { startedLabIds } from '../../../storage/locations/clusterPaths';
 import { hasSitting } from '../../../storage/locations/drillFolder';
 import { labName } from '../../common/activity/lab';
@@ -26,7 +27,7 @@ import { drillOf } from './takeExam';
 /** `kafka-lab exam hand-in`. It also works before the last task, and includes the commands of a running drill. */
 export async function handInExam(context: CliContext, options: HandInOptions): Promise<void> {
   const sitting = loadSitting(context.home);
-  const data = examHandIn(sitting, await learnerName(context, options), drillOf(context, sitting));
+  const data = examHandIn(sitting, await learnerName(context, options), drillOf(context, sitting), context.readCall);
   // The file of an earlier sitting must stay.
   const repeats = sitting.earlier?.filter(({ exam }) => exam === sitting.exam).length ?? 0;
   const subject = `exam-${sitting.exam}${repeats > 0 ? `-${repeats + 1}` : ''}`;
@@ -43,7 +44,7 @@ export async function handInDrill(context: CliContext, options: HandInOptions): 
   const played = lastFinishedDrill(context.home);
   if (!isPlayedDrill(played))
     throw new CliRefusal(['No drill was finished in this folder. End one first: kafka-lab drill finish']);
-  const data = drillHandIn(played, await learnerName(context, options));
+  const data = drillHandIn(played, await learnerName(context, options), context.readCall);
   const subject = `drill-${String(played.number)}-seed-${data.seed}-level-${data.level}`;
   const file = writeHandIn(context, replayedKinds.drill, data, subject, options.out);
   context.out(localized(context, ['Wrote {0}, with the seed and your commands. Give it to your trainer.', file]));
@@ -65,9 +66,11 @@ export async function handInAll(
   if (labs.length + playedDrills.length === 0 && !sitting && !practice)
     throw new CliRefusal(withOtherFolders(context, ['This folder has no lab, finished drill or exam to hand in']));
   const name = await learnerName(context, options);
-  const drills = playedDrills.map((played) => drillHandIn(played, name));
-  const earlierExams = (sitting?.earlier ?? []).map((each) => examHandIn(each, name, undefined));
-  const exams = sitting ? [...earlierExams, examHandIn(sitting, name, drillOf(context, sitting))] : [];
+  const drills = playedDrills.map((played) => drillHandIn(played, name, context.readCall));
+  const earlierExams = (sitting?.earlier ?? []).map((each) => examHandIn(each, name, undefined, context.readCall));
+  const exams = sitting
+    ? [...earlierExams, examHandIn(sitting, name, drillOf(context, sitting), context.readCall)]
+    : [];
   const handIns = [
     ...labs.map((attempt) => ({ kind: handInKind, data: labHandIn(attempt, name) })),
     ...drills.map((data) => ({ kind: replayedKinds.drill, data })),
@@ -101,23 +104,32 @@ function labLists(labs: readonly LabAttempt[]): readonly Message[] {
   return lists.filter(([, names]) => names !== '');
 }
 
-function examHandIn(sitting: Sitting, name: string, running: RunningDrill | undefined): ExamHandIn {
+function examHandIn(
+  sitting: Sitting,
+  name: string,
+  running: RunningDrill | undefined,
+  readCall: CallReader,
+): ExamHandIn {
   const tasks: Work[] = [];
   for (const [index, asked] of sitting.tasks.entries()) {
     const task = index + 1;
     if (asked.kind === 'drill') {
       const { id: drill, seed, level } = asked;
       const { moves = [], release } = (index === sitting.current && running?.record) || asked;
-      if (moves.length > 0) tasks.push({ task, drill, seed, level, moves: handedInMoves(moves), release });
+      if (moves.length > 0) tasks.push({ task, drill, seed, level, moves: handedInMoves(moves, readCall), release });
     } else if (asked.answer !== undefined) tasks.push({ task, answer: asked.choices[asked.answer - 1]!.original });
   }
   return { name, exam: sitting.exam, tasks, release: thisRelease };
 }
 
-function drillHandIn(played: PlayedDrill & { readonly hints?: unknown }, name: string): DrillHandIn {
+function drillHandIn(
+  played: PlayedDrill & { readonly hints?: unknown },
+  name: string,
+  readCall: CallReader,
+): DrillHandIn {
   const { drill, seed, level, release } = played;
   const hints = Number(played.hints) || undefined;
-  return { name, drill, seed, level, moves: handedInMoves(played.moves), hints, release };
+  return { name, drill, seed, level, moves: handedInMoves(played.moves, readCall), hints, release };
 }
 
 /** Names what a hand-in contains besides the command lines. */

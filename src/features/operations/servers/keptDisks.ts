@@ -4,13 +4,13 @@ import { shellText } from '../../../base/text/shell';
 import { optionValue } from '../../../base/typedCall';
 import { currentCommand } from '../../../host/process/commandState';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
-import { readCall } from '../../common/command/arguments/readCall';
+import { readKafkaCall } from '../../common/command/arguments/kafkaCall';
 import { simulatedDirs } from '../../common/command/scripts/simulatedDirs';
 
 /** Advice after "already exists", if a server was started since the topic's creation, perhaps after `rm -rf`. */
 export function keptDisksAdvice(view: StoredCluster, words: readonly string[]): Phrase | undefined {
   if (!findException(currentCommand().toolFailure, 'TopicExistsException')) return undefined;
-  const topic = optionValue(readCall(words), 'topic') ?? '';
+  const topic = optionValue(readKafkaCall(words), 'topic') ?? '';
   const creation = [...view.past.records({ type: 'TopicRecord', topicId: view.topic(topic)?.topicId ?? '' })].at(-1);
   const starts = creation ? [...view.past.records({ type: 'NodeProcessRecord', firstOffset: creation.offset })] : [];
   if (!starts.some(({ cause }) => cause.kind === 'command' && cause.words[0] === 'kafka-server-start'))

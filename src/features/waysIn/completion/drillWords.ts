@@ -12,7 +12,7 @@ export function drillWords(context: CliContext): DrillWords {
   const applications = () =>
     currentActivity().recordsMoves ? RunningDrill.load(context).record.state.applications : [];
   return {
-    isClosed: (command) => !!currentActivity().recordsMoves && kindOf(command) === 'closed',
+    isClosed: (command) => !!currentActivity().recordsMoves && kindOf(command, context.readCall) === 'closed',
     drills() {
       const catalog = new DrillCatalog(context.packageFolder);
       const language = userLanguage(context);

@@ -2,7 +2,7 @@ import { concatBytes } from '../../../base/bytes';
 import { bytesOfContent } from '../../../base/content';
 import { shellText } from '../../../base/text/shell';
 import { optionValue } from '../../../base/typedCall';
-import { readCall } from '../../common/command/arguments/readCall';
+import { readKafkaCall } from '../../common/command/arguments/kafkaCall';
 import type { ClusterLink, LinkStep } from '../../course/share/link';
 import { printingCommand, withInput } from './shellLines';
 
@@ -59,7 +59,7 @@ function commandAt(steps: readonly LinkStep[], at: number): string | undefined {
     return at === id || hasRecords ? withInput(lineOf(first, words, all), inputOf(together)) : undefined;
   }
   if (words[0] === 'kafka-console-consumer') {
-    const has = (option: string) => optionValue(readCall(words), option) !== undefined;
+    const has = (option: string) => optionValue(readKafkaCall(words), option) !== undefined;
     // A group's consumer runs again to read what has arrived while it was running.
     if (at !== id && !(has('group') && together.includes(all.at(-1)!))) return undefined;
     const endsByItself = has('timeout-ms') || (has('max-messages') && all.length === 1);

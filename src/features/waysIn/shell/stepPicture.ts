@@ -90,10 +90,11 @@ interface Describes {
   readonly isNext: boolean;
 }
 
-function describesOf({ step, progress, stepProgress, folder }: LabAttempt): Describes {
-  const commands = stepProgress.doneMs === null ? commandsIn(step.parts, progress).map(shapeOfCommand) : [];
+function describesOf({ step, progress, stepProgress, folder, readCall }: LabAttempt): Describes {
+  const commands =
+    stepProgress.doneMs === null ? commandsIn(step.parts, progress).map((each) => shapeOfCommand(each, readCall)) : [];
   const runs = stepRunsIn(folder.path) ?? [];
-  const { states } = matchRuns(commands, runs, { expectedProblems: [], isLiveServer: () => true });
+  const { states } = matchRuns(commands, runs, { expectedProblems: [], readCall, isLiveServer: () => true });
   const positions = [...commands.keys()].filter((at) => commands[at]!.action === 'kafka-topics --describe');
   const lastChange = commands.findLastIndex(({ changes }, at) => changes && states[at] === 'worked');
   const awaited = positions.find((at) => at > lastChange && states[at] !== 'worked');

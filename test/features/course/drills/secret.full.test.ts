@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { readCall } from '../../../../src/cli/readCall';
 import { kindOf, openCommands } from '../../../../src/features/course/drills/playing/moves';
 import { projectFolder } from '../../../process/sandbox';
 import { namesIn } from '../../../projectFiles';
@@ -54,7 +55,7 @@ function leaksIn(line: string, { out, err }: { out: string; err: string }): stri
   return [
     ...ownText.split('\n').filter((each) => faultWords.test(each)),
     ...(drawnReplica.exec(err) ?? []),
-    ...offers.filter((offer) => kindOf(offer.split(' ')) === 'closed'),
+    ...offers.filter((offer) => kindOf(offer.split(' '), readCall) === 'closed'),
   ].map((leak) => `${line}: ${leak}`);
 }
 

@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { readCall } from '../../../../src/cli/readCall';
 import { answerCall } from '../../../../src/entry/commands';
 import { bundledLab } from '../../../../src/features/course/labs/catalog/labCatalog';
 import { scenariosOf } from '../../../../src/features/course/labs/format/lab';
@@ -15,6 +16,7 @@ import { labsFolder } from './builtInLabs';
 const { core } = parse(readFileSync(join(labsFolder, 'tracks.yaml'), 'utf8'));
 const host = {
   runCall: answerCall,
+  readCall,
   withCluster: (path, action) => withSession(path, new Output(() => {}), action),
   wallClock: Date.now,
   packageFolder: projectFolder,

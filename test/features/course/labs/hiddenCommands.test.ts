@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { english } from '../../../../src/base/text/phrase';
+import { readCall } from '../../../../src/cli/readCall';
 import { bundledLab } from '../../../../src/features/course/labs/catalog/labCatalog';
 import { readLab } from '../../../../src/features/course/labs/format/readLab';
 import { translationProblems } from '../../../../src/features/course/labs/format/translation';
@@ -10,7 +11,6 @@ import { missingAtPrompt } from '../../../../src/features/course/labs/lint/setup
 import { projectFolder, Sandbox } from '../../../process/sandbox';
 import { originals } from './builtInLabs';
 import { oneLine, TypedShell } from './verdict/prompt';
-import '../../../useOwnReader';
 
 const sandbox = new Sandbox();
 afterAll(() => sandbox.remove());
@@ -99,7 +99,7 @@ describe('a hidden block', () => {
 
   test('needs a tool and options that the learner has seen', () => {
     const warnings = (shown: string) =>
-      hiddenBeforeShown(readLab(asking).lab, [readLab(labWith(shown)).lab]).map(({ message }) => message[1]);
+      hiddenBeforeShown(readLab(asking).lab, [readLab(labWith(shown)).lab], readCall).map(({ message }) => message[1]);
     const longAlter = alter.replace('--topic', '--entity-type topics --entity-name');
     expect(warnings(block('console', `$ ${longAlter}`, `$ ${look}`))).toEqual([]);
     expect(warnings(block('console', `$ kafka-topics ${server} --describe`))).toEqual([

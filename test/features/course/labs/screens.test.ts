@@ -7,7 +7,6 @@ import { ScreenPrinter } from '../../../../src/features/course/labs/commands/scr
 import { blocksIn, consoleGroupsOf, questionsOf, scenariosOf } from '../../../../src/features/course/labs/format/lab';
 import { projectFolder } from '../../../process/sandbox';
 import { labsFolder } from './builtInLabs';
-import '../../../useOwnReader';
 
 const size = { columns: 80, rows: 24 };
 const paint = await loadPaint(undefined);

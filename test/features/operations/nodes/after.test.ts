@@ -1,8 +1,8 @@
 import Database from 'better-sqlite3';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { readCall } from '../../../../src/cli/readCall';
 import { kindOf } from '../../../../src/features/course/drills/playing/moves';
 import { server, User } from '../../course/share/user';
-import '../../../useOwnReader';
 
 async function newUser(options = '--seed 7'): Promise<User> {
   const user = new User();
@@ -117,5 +117,5 @@ test('a rehearsal ignores pending actions', async () => {
 });
 
 test.each(['broker kill 1 --after 1h', 'controller stop --after=1h 101'])('%s is closed in a drill', (line) => {
-  expect(kindOf(['kafka-lab', ...line.split(' ')])).toBe('closed');
+  expect(kindOf(['kafka-lab', ...line.split(' ')], readCall)).toBe('closed');
 });

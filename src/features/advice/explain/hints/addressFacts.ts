@@ -15,7 +15,7 @@ import type { ClusterView } from '../../../../sim/model/turn';
 import { isZooKeeperStopped } from '../../../../sim/model/zooKeeperState';
 import { zooKeeperFailureOf, zooKeeperReturn } from '../../../../sim/story/zooKeeperFailure';
 import { clientLocation } from '../../../../storage/sessions/clientPlace';
-import { readCall } from '../../../common/command/arguments/readCall';
+import { readKafkaCall } from '../../../common/command/arguments/kafkaCall';
 import { suggested } from '../../../common/command/hints/suggestedCommand';
 import type { ToolRun } from '../../../common/command/toolRuns/toolWatcher';
 import { adviceForMistakes } from '../repairs/composeFile';
@@ -75,14 +75,14 @@ function settingIn({ options, operands, strayWords }: TypedCall, name: string): 
 }
 
 function typedZooKeeper(words: readonly string[]): string | undefined {
-  const call = readCall(words);
+  const call = readKafkaCall(words);
   if (!call) return undefined;
   const option = call.tool === 'zookeeper-shell' ? 'server' : 'zookeeper';
   return optionValue(call, option) || settingIn(call, 'zookeeper.connect');
 }
 
 export function typedServers({ words }: ToolRun, view: ClusterView): TypedServers | undefined {
-  const call = readCall(words);
+  const call = readKafkaCall(words);
   const option = call?.options.find(({ name, value }) => serverOptions.includes(name) && value !== '');
   const typed = option?.value ?? (call && settingIn(call, 'bootstrap.servers'));
   if (typed === undefined) return undefined;

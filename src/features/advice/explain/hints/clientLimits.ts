@@ -4,7 +4,7 @@ import { optionValue } from '../../../../base/typedCall';
 import { hasAuthorizer } from '../../../../sim/cluster/acls';
 import { firstLiveBroker } from '../../../../sim/cluster/nodeConfigs';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
-import { readCall } from '../../../common/command/arguments/readCall';
+import { readKafkaCall } from '../../../common/command/arguments/kafkaCall';
 import type { ToolUse } from '../../../common/command/toolRuns/toolWatcher';
 
 // Whether an ACL or a quota could concern a client in Kafka. An unknown user, client id or resource matches each one.
@@ -49,7 +49,7 @@ function covers({ patternType, resourceName }: AclBinding, name = ''): boolean {
 }
 
 function neededPermissions(view: StoredCluster, { kind, properties }: Client, command: Command): Permission[] {
-  const call = readCall(command.words);
+  const call = readKafkaCall(command.words);
   // A pattern or a list may name any topic.
   const topic = /^[\w.-]+$/.exec(optionValue(call, 'topic') ?? '')?.[0];
   if (kind === 'admin') return [call?.tool === 'kafka-topics' ? ['ALL', 'TOPIC', topic] : ['ALL', 'ANY']];

@@ -1,5 +1,5 @@
+import type { CallReader } from '../../../../base/typedCall';
 import { isNodeId } from '../../../../sim/model/nodeIds';
-import { readCall } from './readCall';
 
 type Words = readonly string[];
 
@@ -12,7 +12,7 @@ export interface TypedRestart {
 }
 
 /** Undefined for another command, and for a restart with a wrong usage. */
-export function readRestart(words: Words): TypedRestart | undefined {
+export function readRestart(words: Words, readCall: CallReader): TypedRestart | undefined {
   const call = words.includes('restart') ? readCall(words) : undefined;
   if (call?.action !== 'kafka-lab broker restart') return undefined;
   const { operands, options, strayWords } = call;
@@ -35,8 +35,8 @@ export function restartCalls({ optionWords }: TypedRestart, id: number): { stop:
 }
 
 /** The stops and starts that a restart stands for. Another command stands for itself. */
-export function plainCallsOf(words: Words): readonly Words[] {
-  const restart = readRestart(words);
+export function plainCallsOf(words: Words, readCall: CallReader): readonly Words[] {
+  const restart = readRestart(words, readCall);
   return restart
     ? restart.ids.map((id) => restartCalls(restart, id)).flatMap(({ stop, start }) => [stop, start])
     : [words];

@@ -14,7 +14,7 @@ import { fill } from '../incident/scenario';
 import { moveText } from '../playing/moves';
 import { diagnosisText } from '../playing/requests';
 import { nextFailures } from '../scoring/nextFailures';
-import { countedChanges, countedSum, type FreeReason, isDiagnosis, type PlayedMove } from '../scoring/playedMove';
+import { countedChanges, countedSum, type FreeReason, type PlayedMove } from '../scoring/playedMove';
 import type { Outcome } from '../scoring/replay';
 import { isDiagnosed, maxPoints, type Result, searchTimeMs, seriousHarm } from '../scoring/score';
 import type { Weakness } from '../scoring/weaknesses';
@@ -251,7 +251,7 @@ function printMoves(printer: DrillOutput, { steps, leftovers }: Outcome, best: O
   ]);
   printer.lines([
     'Commands that changed nothing: {0}',
-    steps.filter((played) => played.changes === 0 && !isDiagnosis(played.move)).length,
+    steps.filter((played) => played.changes === 0 && !played.isDiagnosis).length,
   ]);
 }
 

@@ -74,7 +74,7 @@ async function repairsOf(stage: Stage, moves: readonly Move[]): Promise<readonly
   const { incidents } = stage.scenario;
   if (moves.length === 0) return incidents.map(() => 'open');
   const problemsAfter = async (solved: readonly Incident[]) => {
-    const { problems } = await stage.play([...moves, ...movesOf(solutionOf(solved))]);
+    const { problems } = await stage.play([...moves, ...movesOf(solutionOf(solved), stage.readCall)]);
     return problems.map((problem) => english(problem)).join();
   };
   const afterAll = await problemsAfter(incidents);

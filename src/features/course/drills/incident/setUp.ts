@@ -1,8 +1,8 @@
 import { compareTexts } from '../../../../base/compareTexts';
 import { releaseHad, thisRelease } from '../../../../base/oldEffects';
 import { profiles } from '../../../../base/profiles/profiles';
+import type { CallReader } from '../../../../base/typedCall';
 import { clusterFileIn } from '../../../../storage/locations/clusterPaths';
-import { readCall } from '../../../common/command/arguments/readCall';
 import { CliRefusal } from '../../../common/command/context';
 import { groupOverviews } from '../../../common/findings/groups';
 import { createLabCluster } from '../../labs/running/labCluster';
@@ -21,8 +21,8 @@ const timeUntilAlertMs = 30_000;
 /** The commands of kafka-lab that a set-up may use besides the learner's. They change only the cluster. */
 const setupCommands: readonly string[] = ['fault', 'produce', 'settle', 'replication catch-up'];
 
-function isSetupMove({ words }: Move): boolean {
-  if (!['closed', 'free', 'look'].includes(kindOf(words))) return true;
+function isSetupMove({ words }: Move, readCall: CallReader): boolean {
+  if (!['closed', 'free', 'look'].includes(kindOf(words, readCall))) return true;
   const verbs = words[0] === 'kafka-lab' ? readCall(words)!.verbs : [];
   return setupCommands.some((name) => name === verbs[0] || name === verbs.join(' '));
 }
@@ -127,10 +127,12 @@ function valuesOfCluster(play: Play, values: Values): Values {
 }
 
 async function runSetup(play: Play, commands: readonly string[], values: Values): Promise<void> {
+  const { readCall } = play;
   const texts = commands.map((command) => fill(command, values));
-  for (const move of movesOf(texts)) {
-    if (!isSetupMove(move)) throw new CliRefusal(['a set-up cannot run this command: {0}', move.words.join(' ')]);
-    const kind = kindOf(move.words);
+  for (const move of movesOf(texts, readCall)) {
+    if (!isSetupMove(move, readCall))
+      throw new CliRefusal(['a set-up cannot run this command: {0}', move.words.join(' ')]);
+    const kind = kindOf(move.words, readCall);
     if (kind === 'wait') play.payFor(move);
     else if (kind === 'request') play.request(move.words);
     else {

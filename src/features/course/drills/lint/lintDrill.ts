@@ -1,8 +1,7 @@
 import type { Sentence } from '../../../../base/text/korean/sentences';
 import { english, type Message, type Phrase } from '../../../../base/text/phrase';
-import { optionValue } from '../../../../base/typedCall';
+import { type CallReader, optionValue } from '../../../../base/typedCall';
 import { dirname } from '../../../../host/paths';
-import { readCall } from '../../../common/command/arguments/readCall';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { bundledLabsFolder, frontMattersIn } from '../../labs/catalog/labCatalog';
 import { readLabText } from '../../labs/commands/labText';
@@ -128,6 +127,7 @@ async function playErrors(
 ): Promise<readonly Finding[]> {
   try {
     return await Stage.use(context, scenario, async (stage) => {
+      const { readCall } = context;
       const [incident] = scenario.incidents;
       const errors = [...placeholderErrors(incident), ...symptomErrors(stage.copy(), catalog, incident)];
       for (const each of scenario.incidents) errors.push(...(await evidenceErrors(stage.copy(), each)));
@@ -137,8 +137,8 @@ async function playErrors(
       const { drill } = incident.file;
       const { solution, prevention } = scenario.level === 1 ? drill.withLooks : drill;
       const shown = [...solution, ...prevention].map((command) => fill(command, incident.values));
-      const moves = movesOf([...solutionOf(scenario.incidents.slice(1)), ...shown]);
-      errors.push(...closedCommandErrors(moves));
+      const moves = movesOf([...solutionOf(scenario.incidents.slice(1)), ...shown], readCall);
+      errors.push(...closedCommandErrors(moves, readCall));
       const best = await (shown.length > drill.solution.length ? stage.play(moves) : stage.playSolution());
       for (const { move } of best.steps.filter(({ hasFailed }) => hasFailed))
         errors.push(finding(['this command of the solution fails: {0}', moveText(move)]));
@@ -155,7 +155,7 @@ async function playErrors(
 async function findPasses(stage: Stage, passes: Passes): Promise<void> {
   const best = await stage.playSolution();
   const isPass = async (commands: readonly string[]) => {
-    const { problems, lostRecords } = await stage.play(movesOf(commands));
+    const { problems, lostRecords } = await stage.play(movesOf(commands, stage.readCall));
     return problems.length === 0 && lostRecords <= best.lostRecords;
   };
   const atAlert = stage.copy();
@@ -193,10 +193,11 @@ function placeholderErrors({ file: { drill }, values }: Incident): readonly Find
 
 async function firstCommandErrors(stage: Stage, { file: { drill }, values }: Incident): Promise<readonly Finding[]> {
   if (drill.command === undefined) return [];
-  const moves = movesOf([fill(drill.command, values)]);
-  if (moves.some(isForbidden)) return closedCommandErrors(moves);
+  const { readCall } = stage;
+  const moves = movesOf([fill(drill.command, values)], readCall);
+  if (moves.some((each) => isForbidden(each, readCall))) return closedCommandErrors(moves, readCall);
   const errors: Finding[] = [];
-  for (const move of moves.filter(({ words }) => ['look', 'run'].includes(kindOf(words)))) {
+  for (const move of moves.filter(({ words }) => ['look', 'run'].includes(kindOf(words, readCall)))) {
     const { exitCode, output } = await stage.copy().runRecorded(move);
     if (exitCode !== 0)
       errors.push(finding(['the first command fails: {0}', moveText(move)], output.split('\n').slice(-maxOutputLines)));
@@ -219,27 +220,29 @@ function symptomErrors(play: Play, catalog: DrillCatalog, { file, values }: Inci
 }
 
 /** `kafka-lab log --dir` is open, but a drill's file must not write files. */
-function isForbidden({ words }: Move): boolean {
-  return kindOf(words) === 'closed' || (kindOf(words) === 'look' && optionValue(readCall(words)!, 'dir') !== undefined);
+function isForbidden({ words }: Move, readCall: CallReader): boolean {
+  const kind = kindOf(words, readCall);
+  return kind === 'closed' || (kind === 'look' && optionValue(readCall(words)!, 'dir') !== undefined);
 }
 
-function closedCommandErrors(moves: readonly Move[]): readonly Finding[] {
+function closedCommandErrors(moves: readonly Move[], readCall: CallReader): readonly Finding[] {
   return moves
-    .filter(isForbidden)
+    .filter((each) => isForbidden(each, readCall))
     .map(({ words }) => finding(['a learner cannot run this command, or it needs a shell: {0}', words.join(' ')]));
 }
 
 /** The cause must be visible with open commands. */
 async function evidenceErrors(play: Play, { file, values }: Incident): Promise<readonly Finding[]> {
+  const { readCall } = play;
   const errors: Finding[] = [];
   const commands: string[] = [];
   const squeezed = (text: string) => text.replaceAll(/[\s\u2502]+/g, ' ').trim();
   for (const { command, expectedOutput } of file.drill.evidence) {
     commands.push(fill(command, values));
-    const moves = movesOf(commands);
-    if (moves.length === movesOf(commands.slice(0, -1)).length) continue; // The command writes a file.
+    const moves = movesOf(commands, readCall);
+    if (moves.length === movesOf(commands.slice(0, -1), readCall).length) continue; // The command writes a file.
     const move = moves.at(-1)!;
-    if (isForbidden(move)) return closedCommandErrors([move]);
+    if (isForbidden(move, readCall)) return closedCommandErrors([move], readCall);
     const lines = (await outputOf(play, move)).split('\n');
     for (const expected of fill(expectedOutput, values).split('\n').map(squeezed))
       if (!lines.some((line) => squeezed(line).includes(expected)))
@@ -261,8 +264,9 @@ async function outputOf(play: Play, move: Move): Promise<string> {
         ...log,
       ])
       .join('\n');
-  if (kindOf(move.words) === 'wait') play.payFor(move);
-  return ['look', 'run'].includes(kindOf(move.words)) ? (await play.runRecorded(move)).output : '';
+  const kind = kindOf(move.words, play.readCall);
+  if (kind === 'wait') play.payFor(move);
+  return ['look', 'run'].includes(kind) ? (await play.runRecorded(move)).output : '';
 }
 
 function translationErrors(path: string, text: string): readonly Finding[] {

@@ -1,5 +1,6 @@
 import { toText } from '../../../../base/bytes';
 import type { Message } from '../../../../base/text/phrase';
+import type { CallReader } from '../../../../base/typedCall';
 import { readFileFromDisk } from '../../../../host/files/wholeText';
 import { currentHost } from '../../../../host/host';
 import { currentCommand } from '../../../../host/process/commandState';
@@ -21,12 +22,13 @@ export async function runInDrill(
   words: readonly string[],
   streams: Streams,
 ): Promise<number | undefined> {
-  const kind = kindOf(words);
+  const { readCall } = context;
+  const kind = kindOf(words, readCall);
   if (kind === 'free' || kind === 'request') return undefined;
   // `explain` hides the drill's cluster by itself. In an exam, it could give away the answer to a later question.
   if (kind === 'closed' && words[1] === 'explain' && RunningDrill.load(context).record.exam === undefined)
     return undefined;
-  const refusal = refusalOf(words);
+  const refusal = refusalOf(words, readCall);
   if (refusal) {
     context.err(localized(context, refusal));
     return 1;
@@ -80,7 +82,8 @@ async function attempt(
   let exitCode = 0;
   const isMade = await RunningDrill.makeMove(context, async ({ play }) => {
     const { position } = play;
-    if (kindOf(words) !== 'wait') exitCode = await play.run(words, ownStreams, readFile, from, timeLimit);
+    if (kindOf(words, play.readCall) !== 'wait')
+      exitCode = await play.run(words, ownStreams, readFile, from, timeLimit);
     if (hasAskedForInput && !input) return undefined;
     return {
       words,
@@ -102,14 +105,14 @@ function howToEndInput(): Message {
     : ['Type all lines, then press Ctrl-D.'];
 }
 
-function refusalOf(words: readonly string[]): Message | undefined {
-  const kind = kindOf(words);
-  if (kind === 'wait' && waitOf(words) === undefined)
+function refusalOf(words: readonly string[], readCall: CallReader): Message | undefined {
+  const kind = kindOf(words, readCall);
+  if (kind === 'wait' && waitOf(words, readCall) === undefined)
     return ['Write a duration of at most 30 days, such as: kafka-lab clock advance 2m'];
   if (kind !== 'closed') return undefined;
   if (words[1] === 'lab' && words[2] === 'hand-in')
     return ['A running drill cannot be handed in. Finish it first: kafka-lab drill finish'];
   const hasSubcommands = ['fault', 'clock', 'broker', 'controller'].includes(words[1]!);
-  const command = isScheduled(words) ? '--after' : words.slice(0, hasSubcommands ? 3 : 2).join(' ');
+  const command = isScheduled(words, readCall) ? '--after' : words.slice(0, hasSubcommands ? 3 : 2).join(' ');
   return ['{0} is not open during a drill. See what is open: kafka-lab drill', command];
 }

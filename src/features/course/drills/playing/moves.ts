@@ -4,9 +4,9 @@ import type { Deadline } from '../../../../base/deadline';
 import { releaseHad } from '../../../../base/oldEffects';
 import { deadlineSchema, withValues } from '../../../../base/schemas';
 import { shellText } from '../../../../base/text/shell';
-import { optionValue } from '../../../../base/typedCall';
+import { type CallReader, optionValue } from '../../../../base/typedCall';
 import { toolNames } from '../../../../kafka/tools/registry';
-import { readCall } from '../../../common/command/arguments/readCall';
+import { readKafkaCall } from '../../../common/command/arguments/kafkaCall';
 import { plainCallsOf } from '../../../common/command/arguments/restartCall';
 import { parseDirectCall } from '../../labs/running/directCall';
 
@@ -56,12 +56,12 @@ function withKind(kind: MoveKind, ...commands: readonly string[]): readonly (rea
 }
 
 /** What a command line is during a drill. */
-export function kindOf(words: readonly string[]): MoveKind {
+export function kindOf(words: readonly string[], readCall: CallReader): MoveKind {
   const [name = '', ...argv] = words;
   // The scripts that start and stop servers have no --help, so they would act.
   if (asksOnlyForHelp(argv) && !name.includes('-server-')) return 'free';
   if (toolNames.includes(name)) return 'run';
-  if (name !== 'kafka-lab' || isScheduled(words)) return 'closed';
+  if (name !== 'kafka-lab' || isScheduled(words, readCall)) return 'closed';
   if (argv.length === 0 || argv[0] === '--version') return 'free';
   if (argv[0] === 'help') return argv.some((word) => word.startsWith('-')) ? 'closed' : 'free';
   const { verbs } = readCall(words)!;
@@ -74,7 +74,7 @@ function asksOnlyForHelp(argv: readonly string[]): boolean {
 }
 
 /** A drill judges each move by its immediate effect. With `--after`, the harm could come after the score. */
-export function isScheduled(words: readonly string[]): boolean {
+export function isScheduled(words: readonly string[], readCall: CallReader): boolean {
   const call = readCall(words);
   return ['broker', 'controller'].includes(call?.verbs[0] ?? '') && optionValue(call!, 'after') !== undefined;
 }
@@ -82,8 +82,8 @@ export function isScheduled(words: readonly string[]): boolean {
 /** Whether a tool's command only reads, or was refused. Then it cannot lose records. */
 export function isHarmless({ words, wasRefused }: Move): boolean {
   if (wasRefused) return true;
-  const call = readCall(words);
-  if (!call || call.changes || call.tool === 'kafka-lab') return false;
+  const call = readKafkaCall(words);
+  if (!call || call.changes) return false;
   // A client without an action, such as a consumer, can create a topic.
   return call.action !== call.tool;
 }
@@ -92,13 +92,13 @@ export function isHarmless({ words, wasRefused }: Move): boolean {
 export function isPreferredElection({ words }: Move, release: string): boolean {
   const hasOldWords = /^kafka-leader-election.* --election-type[ =]preferred/i.test(words.join(' '));
   if (hasOldWords && releaseHad(release, 'strayWordsMakeElectionPreferred')) return true;
-  const call = readCall(words);
+  const call = readKafkaCall(words);
   if (call?.tool === 'kafka-leader-election') return optionValue(call, 'election-type') === 'preferred';
   return call?.tool === 'kafka-preferred-replica-election';
 }
 
 /** The words that name an open command, without its arguments. */
-export function commandOf(words: readonly string[]): readonly string[] {
+export function commandOf(words: readonly string[], readCall: CallReader): readonly string[] {
   if (words[0] !== 'kafka-lab') return words.slice(0, 1);
   return ['kafka-lab', ...readCall(words)!.verbs];
 }
@@ -116,7 +116,7 @@ export function isMoveList(value: unknown): value is readonly Move[] {
 }
 
 /** The moves of commands as a drill's file writes them. `echo ... > FILE` is no move: later moves get the file. */
-export function movesOf(commands: readonly string[]): readonly Move[] {
+export function movesOf(commands: readonly string[], readCall: CallReader): readonly Move[] {
   const files: Record<string, string> = {};
   return commands.flatMap((command): Move[] => {
     const call = parseDirectCall(command);
@@ -126,7 +126,7 @@ export function movesOf(commands: readonly string[]): readonly Move[] {
       return [];
     }
     const input = toText(toBytes(call.input), 'base64');
-    return plainCallsOf([call.name, ...call.argv]).map((words) => ({ words, input, files: { ...files } }));
+    return plainCallsOf([call.name, ...call.argv], readCall).map((words) => ({ words, input, files: { ...files } }));
   });
 }
 

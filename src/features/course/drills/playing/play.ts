@@ -2,6 +2,7 @@ import { toBytes } from '../../../../base/bytes';
 import type { TimeLimit } from '../../../../base/deadline';
 import { releaseHad, releaseOf } from '../../../../base/oldEffects';
 import type { Message, Phrase } from '../../../../base/text/phrase';
+import type { CallReader } from '../../../../base/typedCall';
 import { readFileFromDisk } from '../../../../host/files/wholeText';
 import type { CommandState } from '../../../../host/interfaces/processes';
 import { currentCommand, innerCommandState, runWithState } from '../../../../host/process/commandState';
@@ -12,7 +13,6 @@ import { repairPart } from '../../../../sim/operations/repairs';
 import { clusterFileIn } from '../../../../storage/locations/clusterPaths';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { shareHeldFile, withHeldFile } from '../../../../storage/sessions/openSessions';
-import { readCall } from '../../../common/command/arguments/readCall';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { followRelease, withoutEmptyServers, wordsWithEffectOf } from '../../../common/command/replays/olderEffects';
 import { type Application, work } from '../incident/applications';
@@ -25,7 +25,8 @@ import { sentencesInDrill } from './rewording';
 // terminal input, and it cannot wait in real time.
 
 /** What a drill needs from its process. */
-export interface DrillHost extends Pick<CliContext, 'runAsProgram' | 'withCluster' | 'wallClock' | 'packageFolder'> {
+export interface DrillHost
+  extends Pick<CliContext, 'runAsProgram' | 'readCall' | 'withCluster' | 'wallClock' | 'packageFolder'> {
   /** Called before the time of a move passes. */
   readonly onMove?: (move: Move) => void;
 }
@@ -39,13 +40,13 @@ export function hostWithProgress(
   moves: readonly Move[],
   taskOf: (replay: Phrase) => Phrase = (replay) => replay,
 ): DrillHost {
-  const { runAsProgram, withCluster, wallClock, packageFolder, reportProgress } = context;
+  const { runAsProgram, readCall, withCluster, wallClock, packageFolder, reportProgress } = context;
   reportProgress({ task: taskOf(['Preparing the replay']) });
   const onMove = (move: Move) => {
     const done = moves.indexOf(move) + 1;
     if (done > 0) reportProgress({ task: taskOf(['Replaying the commands']), done, total: moves.length });
   };
-  return { runAsProgram, withCluster, wallClock, packageFolder, onMove };
+  return { runAsProgram, readCall, withCluster, wallClock, packageFolder, onMove };
 }
 
 /** The state of a drill outside the cluster's file. It is plain data. */
@@ -80,6 +81,10 @@ export class Play {
    */
   inOneTransaction<T>(action: (commit: () => void) => Promise<T>): Promise<T> {
     return withHeldFile(clusterFileIn(this.folder), action);
+  }
+
+  get readCall(): CallReader {
+    return this.host.readCall;
   }
 
   withSession<T>(action: (session: ClusterSession) => T): T {
@@ -190,8 +195,8 @@ export class Play {
   payFor(move: Move): void {
     this.host.onMove?.(move);
     const { words } = move;
-    const kind = kindOf(words);
-    if (kind === 'wait') this.pass(waitOf(words) ?? 0);
+    const kind = kindOf(words, this.readCall);
+    if (kind === 'wait') this.pass(waitOf(words, this.readCall) ?? 0);
     else if (kind !== 'request' || words[2] === 'app') this.pass(commandCostMs);
     else if (words[2] === 'repair') this.pass(repairCostMs, 2);
   }
@@ -213,7 +218,7 @@ export class Play {
 }
 
 /** The duration of `kafka-lab clock advance`, ms. Undefined if it is invalid or longer than 30 days. */
-export function waitOf(words: readonly string[]): number | undefined {
+export function waitOf(words: readonly string[], readCall: CallReader): number | undefined {
   const { operands, strayWords } = readCall(words)!;
   const ms = operands.length === 1 && strayWords.length === 0 ? parseDuration(operands[0]!) : undefined;
   return ms !== undefined && ms <= maxWaitMs ? ms : undefined;

@@ -7,7 +7,6 @@ import {
   requireRestartable,
   restartInTurn,
 } from '../../../../sim/operations/restart';
-import { readCall } from '../../../common/command/arguments/readCall';
 import { readRestart, restartCalls } from '../../../common/command/arguments/restartCall';
 import { type CliContext, CliExit } from '../../../common/command/context';
 import { localized } from '../../../common/command/language';
@@ -27,12 +26,12 @@ export async function runShortForm(
 ): Promise<number | undefined> {
   if (words[0] !== 'kafka-lab') return undefined;
   const read: RestartSteps['read'] = (action) => RunningDrill.load(context).play.read(action);
-  const call = readCall(words);
+  const call = context.readCall(words);
   if (call?.action === 'kafka-lab broker start' && optionValue(call, 'all') !== undefined && !call.subject) {
     const ids = read(downBrokerIds).map(String);
     return ids.length > 0 ? makeMove(words.flatMap((word) => (word === '--all' ? ids : word))) : undefined;
   }
-  const restart = readRestart(words);
+  const restart = readRestart(words, context.readCall);
   if (!restart) return undefined;
   const { play } = RunningDrill.load(context);
   const check = () => play.withSession((session) => requireRestartable(session, restart.ids, restart.brokerConfig));

@@ -1,6 +1,7 @@
 import { toBytes, toText } from '../../../../base/bytes';
 import { storedFile, storedInput } from '../../../../base/secrets/storedFiles';
 import { storedWords } from '../../../../base/secrets/storedWords';
+import type { CallReader } from '../../../../base/typedCall';
 import { commandOf, type Move } from './moves';
 
 /** A move with only what the simulation has used of its words, its input and its files. */
@@ -34,6 +35,6 @@ export function storedMove({
  * The moves for a trainer. A refused command loses its arguments, because any word of it could be a password. The other
  * moves are cleaned again, because an older kafka-lab may have recorded them.
  */
-export function handedInMoves(moves: readonly Move[]): readonly Move[] {
-  return moves.map((move) => storedMove(move.wasRefused ? { ...move, words: commandOf(move.words) } : move));
+export function handedInMoves(moves: readonly Move[], readCall: CallReader): readonly Move[] {
+  return moves.map((move) => storedMove(move.wasRefused ? { ...move, words: commandOf(move.words, readCall) } : move));
 }

@@ -33,6 +33,8 @@ export interface PlayedMove extends Effect {
   /** The applications that work again after the move. */
   readonly restored: readonly string[];
   readonly hasFailed: boolean;
+  /** The move is a valid `kafka-lab drill diagnose`. */
+  readonly isDiagnosis: boolean;
 }
 
 /** Whether a move has lost records or broken an application. */
@@ -64,7 +66,7 @@ export async function playMove(
   const namesOf = (wanted: Application['state']) =>
     applications.filter(({ state }) => state === wanted).map(({ name }) => name);
   const lostCount = () => play.read((view) => lostRecordCount(view, applications));
-  const kind = kindOf(move.words);
+  const kind = kindOf(move.words, play.readCall);
   const mayChange = kind === 'run' || kind === 'request';
   const before = { offset: play.read((view) => view.past.nextOffset()), working: namesOf('working') };
   // Counting reads every record, which is most of the work of a long replay.
@@ -84,7 +86,9 @@ export async function playMove(
       : [];
   let changes = 0;
   if (kind === 'run') changes = changeCount(eventsSince(play, before.offset, english), ownEdits.length > 0);
-  if (kind === 'request' && !hasFailed && !isDiagnosis(move)) changes = 1;
+  const request = kind === 'request' ? parseRequest(move.words.slice(2)) : undefined;
+  const isDiagnosis = request?.ok === true && request.value.kind === 'diagnose';
+  if (kind === 'request' && !hasFailed && !isDiagnosis) changes = 1;
   if (kind !== 'request' || !hasFailed) play.payFor(move);
   return {
     move,
@@ -97,12 +101,8 @@ export async function playMove(
     leavesNoneWorking: namesOf('working').length === 0,
     restored: namesOf('working').filter((name) => !before.working.includes(name)),
     hasFailed,
+    isDiagnosis,
   };
-}
-
-export function isDiagnosis({ words }: Move): boolean {
-  const request = kindOf(words) === 'request' ? parseRequest(words.slice(2)) : undefined;
-  return request?.ok === true && request.value.kind === 'diagnose';
 }
 
 function hasOwnRecords(play: Play, firstOffset: number): boolean {

@@ -1,5 +1,6 @@
 import { releaseOf } from '../../../../base/oldEffects';
 import { english, type Phrase, type Translator } from '../../../../base/text/phrase';
+import type { CallReader } from '../../../../base/typedCall';
 import { Box } from '../../../../host/box/box';
 import { inScratchFolder } from '../../../../host/files/scratchFolder';
 import { fileSystem } from '../../../../host/host';
@@ -7,7 +8,6 @@ import { join } from '../../../../host/paths';
 import type { EventGroup } from '../../../../sim/model/event';
 import { clusterFileIn } from '../../../../storage/locations/clusterPaths';
 import { evaluateCheck, parseCheck } from '../../../common/checks/check';
-import { readCall } from '../../../common/command/arguments/readCall';
 import { groupOverviews } from '../../../common/findings/groups';
 import type { Application } from '../incident/applications';
 import { fill, type Incident, type Scenario } from '../incident/scenario';
@@ -99,6 +99,10 @@ export class Stage {
     return { scenario, cluster: fileSystem().read(clusterFileIn(play.folder)), state: play.state, faultOffset, facts };
   }
 
+  get readCall(): CallReader {
+    return this.host.readCall;
+  }
+
   get solution(): readonly string[] {
     return solutionOf(this.scenario.incidents);
   }
@@ -118,7 +122,7 @@ export class Stage {
   }
 
   playSolution(): Promise<Outcome> {
-    this.facts.best ??= this.run(movesOf(this.solution), english);
+    this.facts.best ??= this.run(movesOf(this.solution, this.readCall), english);
     return this.facts.best;
   }
 
@@ -166,7 +170,7 @@ export class Stage {
     let moment = this.facts.atAlert;
     const steps: PlayedMove[] = [];
     for (const move of moves) {
-      if (['closed', 'free'].includes(kindOf(move.words))) continue;
+      if (['closed', 'free'].includes(kindOf(move.words, this.readCall))) continue;
       const atMs = state.lastRoundMs - this.start.play.state.lastRoundMs;
       const played = await playMove(play, move, { atMs, groups }, translate);
       const before = moment;
@@ -194,7 +198,7 @@ export class Stage {
 
   private isSensible(move: Move, release: string): boolean {
     if (isPreferredElection(move, release)) return true;
-    const options = readCall(move.words)?.options ?? [];
+    const options = this.readCall(move.words)?.options ?? [];
     const parts = [...move.words, ...options.map(({ text }) => text)].join(' ').split(/[ ,]/);
     return this.sensibleEntries.some((entry) => entry.every((word) => parts.includes(word)));
   }

@@ -1,4 +1,5 @@
 import type { Phrase } from '../../../../base/text/phrase';
+import type { CallReader } from '../../../../base/typedCall';
 import type { StepProgress } from '../../../../storage/files/labProgress';
 import { consoleGroupsOf, type Part, type Step } from '../format/lab';
 import { outlineOf } from '../verdict/callShape';
@@ -28,11 +29,17 @@ export function isStillHidden(state: StepState, part: Part): boolean {
 }
 
 /** The first hint about these commands, as Markdown. */
-export function toolHint(commands: readonly string[], translate: (phrase: Phrase) => string): string {
+export function toolHint(
+  commands: readonly string[],
+  translate: (phrase: Phrase) => string,
+  readCall: CallReader,
+): string {
   const code = (text: string): string => `\`${text}\``;
-  const sentences = commands.map(outlineOf).map(({ tool, options }): Phrase => {
-    if (options.length === 0) return ['Use {0}.', code(tool)];
-    return ['Use {0} with {1}.', code(tool), options.map(code).join(', ')];
-  });
+  const sentences = commands
+    .map((each) => outlineOf(each, readCall))
+    .map(({ tool, options }): Phrase => {
+      if (options.length === 0) return ['Use {0}.', code(tool)];
+      return ['Use {0} with {1}.', code(tool), options.map(code).join(', ')];
+    });
   return [...new Set(sentences.map((each) => translate(each)))].join(' ');
 }

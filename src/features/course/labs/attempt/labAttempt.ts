@@ -1,3 +1,4 @@
+import type { CallReader } from '../../../../base/typedCall';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { newStep, type Progress, type ReviewCard, type StepProgress } from '../../../../storage/files/labProgress';
 import { resetStepRuns } from '../../../../storage/files/stepRuns';
@@ -103,6 +104,10 @@ export class LabAttempt {
     const progress = { ...this.progress, language };
     this.folder.writeProgress(progress);
     return new LabAttempt(this.host, this.folder, this.folder.lab(language) ?? this.lab, progress);
+  }
+
+  get readCall(): CallReader {
+    return this.host.readCall;
   }
 
   get step(): Step {

@@ -71,7 +71,7 @@ async function hintAboutHiddenBlock({ attempt, printer }: LabContext): Promise<P
   const open = pending.filter((each) => each.block === block).map(({ text }) => text);
   const commands = open.length > 0 ? open : commandsIn([block], progress);
   if (isStillHidden(attempt, block))
-    return { parts: [{ kind: 'prose', markdown: toolHint(commands, printer.translate) }] };
+    return { parts: [{ kind: 'prose', markdown: toolHint(commands, printer.translate, attempt.readCall) }] };
   const entries = commands.map((command) => ({ command, expectedOutput: '' }));
   const blocks = block.blocks.map((each) => ({ ...each, entries }));
   return {

@@ -332,7 +332,7 @@ export class LabPrinter {
     if (commands.length === 0) return;
     const lines = commands.flatMap((command) => {
       if (typeof command === 'string') return this.commandLines(command);
-      const { tool } = outlineOf(command.text);
+      const { tool } = outlineOf(command.text, this.context.readCall);
       if (!command.isHidden || tool === command.text) return this.commandLines(command.text);
       return [this.placeholderLine(['{0} … (write it yourself, or: kafka-lab lab hint)', tool])];
     });

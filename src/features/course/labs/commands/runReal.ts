@@ -87,6 +87,7 @@ export async function runReal(
       runOnRealCluster(
         {
           allowsShell: options.shell === true,
+          readCall: context.readCall,
           cluster,
           home,
           translate,

@@ -52,6 +52,7 @@ export async function findShortcuts(sandbox: Sandbox, lab: Lab, scenario: Scenar
 }
 
 async function play(sandbox: Sandbox, step: Step, scenario: Scenario): Promise<PlayedSolution> {
+  const { readCall } = sandbox.host;
   const solution = solutionOf(step, scenario);
   // A step with a section "Solution" is a task, which ends as soon as its goal is reached.
   const mustReachEnd = step.checks.length > 0 && !step.solution;
@@ -63,7 +64,7 @@ async function play(sandbox: Sandbox, step: Step, scenario: Scenario): Promise<P
   let before = readState();
   for (const [index, command] of solution.entries()) {
     await sandbox.runSilently(command);
-    const isLikeLast = isSameCall(shapeOfCommand(command), shapeOfCommand(solution.at(-1)!));
+    const isLikeLast = isSameCall(shapeOfCommand(command, readCall), shapeOfCommand(solution.at(-1)!, readCall));
     const isCheckedEarly = mustReachEnd && index < solution.length - 1 && isLikeLast;
     if (isCheckedEarly && !failedCheck(sandbox, step)) earlyEnd ??= command;
     const after = readState();

@@ -97,7 +97,7 @@ function wordsBeforeTheirLab({ lab, builtInLabs, neighbours }: LintedLab): reado
 }
 
 /** A lab without `requires` belongs to no course, so we cannot know what its learners have seen. */
-function commandsBeforeTheirLab({ lab, builtInLabs, neighbours }: LintedLab): readonly Finding[] {
+function commandsBeforeTheirLab({ host, lab, builtInLabs, neighbours }: LintedLab): readonly Finding[] {
   const hidesCommands = lab.steps.some(({ parts }) => consoleGroupsOf(parts).some(({ isHidden }) => isHidden));
   if (!hidesCommands || lab.frontMatter.requires.length === 0) return [];
   const heads = [...builtInLabs, ...neighbours];
@@ -105,7 +105,7 @@ function commandsBeforeTheirLab({ lab, builtInLabs, neighbours }: LintedLab): re
   const required = withPrerequisites(lab.frontMatter, allLabs);
   const paths = new Set(heads.filter(({ front }) => required.includes(front)).map(({ path }) => path));
   const requiredLabs = [...paths].map((path) => readLab(textIfUsable(path) ?? '').lab).filter((each) => !!each);
-  return hiddenBeforeShown(lab, requiredLabs);
+  return hiddenBeforeShown(lab, requiredLabs, host.readCall);
 }
 
 /** The only rule that also applies to a translation, whose choices have other lengths. */

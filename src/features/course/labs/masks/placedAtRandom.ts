@@ -1,6 +1,6 @@
 import { simpleCommandsOf } from '../../../../base/text/typedWords';
 import { optionValue, type TypedCall } from '../../../../base/typedCall';
-import { isOurProgram, readCall } from '../../../common/command/arguments/readCall';
+import { isOurProgram, readKafkaCall } from '../../../common/command/arguments/kafkaCall';
 
 /** A command and the lines of its standard output. */
 interface CommandOutput {
@@ -17,7 +17,7 @@ export function topicsPlacedAtRandom(commands: readonly CommandOutput[]): Readon
   const calls = commands
     .flatMap(({ text }) => simpleCommandsOf(text))
     .filter((words) => words.some(isOurProgram))
-    .map((words) => readCall(words.slice(words.findIndex(isOurProgram)))!);
+    .flatMap((words) => readKafkaCall(words.slice(words.findIndex(isOurProgram))) ?? []);
   const has = (call: TypedCall, option: string): boolean => optionValue(call, option) !== undefined;
   const topicsOf = (isWanted: (call: TypedCall) => boolean): readonly string[] =>
     calls.filter(isWanted).flatMap((call) => optionValue(call, 'topic') ?? []);

@@ -1,3 +1,4 @@
+import type { CallReader } from '../../../../base/typedCall';
 import type { ToolCall, ToolResult } from '../../../../host/interfaces/shell';
 import type { FaultCommand } from '../../../../sim/model/actions';
 import { parseDuration } from '../../../../sim/model/time';
@@ -98,11 +99,12 @@ export class KafkaLabReplacement {
     private readonly cluster: RealView & Pick<ClusterClient, 'downNodes'>,
     private readonly actions: ClusterActions,
     private readonly now: () => number,
+    private readonly readCall: CallReader,
   ) {}
 
   /** Handles one call of `kafka-lab` from the lab's shell. It prints nothing. */
   readonly answer = async ({ argv }: ToolCall): Promise<ToolResult> => {
-    for (const [, ...plain] of plainCallsOf(['kafka-lab', ...argv]))
+    for (const [, ...plain] of plainCallsOf(['kafka-lab', ...argv], this.readCall))
       if (this.error === undefined) await this.run(plain);
     return { texts: [], exitCode: this.error === undefined ? 0 : 1 };
   };

@@ -1,6 +1,7 @@
 import type { ProfileId } from '../../../../base/profiles/profile';
 import type { Message, Translator } from '../../../../base/text/phrase';
 import { shellLine } from '../../../../base/text/shell';
+import type { CallReader } from '../../../../base/typedCall';
 import { type Check, checkResultText, evaluateOnRealCluster } from '../../../common/checks/check';
 import { commandsOf, type Lab, type Step } from '../format/lab';
 import { condense } from '../masks/condense';
@@ -43,6 +44,7 @@ export interface RealRunResult {
 export interface RealHost {
   /** The user has given --shell. */
   readonly allowsShell: boolean;
+  readonly readCall: CallReader;
   readonly cluster: ClusterClient;
   /** The installation of Apache Kafka whose tools are used. */
   readonly home: KafkaHome;
@@ -63,7 +65,7 @@ export async function runOnRealCluster(host: RealHost, lab: Lab, profile: Profil
   const addresses = await mapAddresses(cluster, lab, topics);
   const write: ClusterActions['write'] = (records) => writeRecords(home, cluster.bootstrapServers, records);
   // When the lab calls `kafka-lab`, the shell calls `kafkaLab.answer`, which acts on the real cluster.
-  const kafkaLab = new KafkaLabReplacement(cluster, { injectFault: host.injectFault, write }, host.now);
+  const kafkaLab = new KafkaLabReplacement(cluster, { injectFault: host.injectFault, write }, host.now, host.readCall);
   try {
     return await RealShell.use(host, addresses, kafkaLab.answer, (shell) =>
       new RealLabRun(host, stopOnError(shell, kafkaLab), kafkaLab, lab, profile).run(),

@@ -1,6 +1,7 @@
 import { toBytes } from '../../../../base/bytes';
 import type { ProfileId } from '../../../../base/profiles/profile';
 import { spellingsOf } from '../../../../base/text/commandNames';
+import type { CallReader } from '../../../../base/typedCall';
 import { Box } from '../../../../host/box/box';
 import { SimulatedComputer } from '../../../../host/box/computer';
 import { inScratchFolder } from '../../../../host/files/scratchFolder';
@@ -28,6 +29,7 @@ import { UnfinishedRun, withRefusal } from './shellRefusal';
 export interface SandboxHost {
   /** Runs a command of this package inside this process. */
   readonly runCall: (call: ToolCall) => Promise<ToolResult>;
+  readonly readCall: CallReader;
   /** The session is open only while `action` runs. */
   readonly withCluster: <T>(path: string, action: (session: ClusterSession) => T) => T;
   readonly wallClock: () => number;
@@ -38,8 +40,8 @@ export interface SandboxHost {
 
 /** The same host with or without the user's permission. It is never stored, because a lab's author could fake that. */
 export function withShell(host: SandboxHost, allowsShell: boolean | undefined): SandboxHost {
-  const { runCall, withCluster, wallClock, packageFolder } = host;
-  return { runCall, withCluster, wallClock, packageFolder, allowsShell: allowsShell === true };
+  const { runCall, readCall, withCluster, wallClock, packageFolder } = host;
+  return { runCall, readCall, withCluster, wallClock, packageFolder, allowsShell: allowsShell === true };
 }
 
 /**
@@ -87,7 +89,7 @@ export class Sandbox {
 
   private constructor(
     private readonly folder: string,
-    private readonly host: SandboxHost,
+    readonly host: SandboxHost,
     lentHome: string | undefined,
   ) {
     this.workFolder = join(folder, 'work');

@@ -1,7 +1,7 @@
 import { commandNameIn } from '../../../../base/text/commandNames';
 import { simpleCommandsOf } from '../../../../base/text/typedWords';
-import { type CallOption, optionValue, type TypedCall } from '../../../../base/typedCall';
-import { isOurProgram, readCall } from '../../../common/command/arguments/readCall';
+import { type CallOption, type CallReader, optionValue, type TypedCall } from '../../../../base/typedCall';
+import { isOurProgram } from '../../../common/command/arguments/kafkaCall';
 import { fileWrittenBy } from '../running/solutions';
 
 /** A `TypedCall` as a lab compares it. Tools that do the same have one shape. Other programs have one too. */
@@ -43,10 +43,13 @@ export function callOf(command: string): readonly string[] {
 
 export const callsTool = (command: string): boolean => isOurProgram(callOf(command)[0] ?? '');
 
-export const shapeOfCommand = (command: string): CallShape => shapeOf(callOf(command));
+export const shapeOfCommand = (command: string, readCall: CallReader): CallShape => shapeOf(callOf(command), readCall);
 
 /** A command without its values: the tool with its verbs, such as "kafka-lab broker stop", and the options' names. */
-export function outlineOf(command: string): { readonly tool: string; readonly options: readonly string[] } {
+export function outlineOf(
+  command: string,
+  readCall: CallReader,
+): { readonly tool: string; readonly options: readonly string[] } {
   const words = callOf(command);
   const call = readCall(words);
   if (!call) return { tool: simpleCommandsOf(command).flat()[0] ?? '', options: [] };
@@ -54,7 +57,7 @@ export function outlineOf(command: string): { readonly tool: string; readonly op
   return { tool: [commandNameIn(words[0]!), ...call.verbs].join(' '), options: [...new Set(options)] };
 }
 
-export function shapeOf(words: readonly string[]): CallShape {
+export function shapeOf(words: readonly string[], readCall: CallReader): CallShape {
   const call = readCall(words);
   if (!call) return shapeOfOtherProgram(words);
   const action = commonActions.get(call.action) ?? call.action;

@@ -1,4 +1,4 @@
-import { optionValue } from '../../../../base/typedCall';
+import { type CallReader, optionValue } from '../../../../base/typedCall';
 import type { StepRun } from '../../../../storage/files/stepRuns';
 import { plainCallsOf } from '../../../common/command/arguments/restartCall';
 import { type CallShape, shapeOf } from './callShape';
@@ -34,6 +34,7 @@ export interface StepFacts {
   /** Some steps show an error on purpose. Undefined if the solution cannot be tried, so any error may be expected. */
   readonly expectedProblems: readonly (string | undefined)[] | undefined;
   readonly isLiveServer: (addresses: string) => boolean;
+  readonly readCall: CallReader;
 }
 
 export interface MatchedRuns {
@@ -44,9 +45,12 @@ export interface MatchedRuns {
 
 /** Decides which of a step's commands the learner has run, for the terminal and for the page. */
 export function matchRuns(commands: readonly CallShape[], runs: readonly StepRun[], facts: StepFacts): MatchedRuns {
+  const { readCall } = facts;
   const states = commands.map((): CommandState => 'open');
   const matches: Match[] = [];
-  const calls = withoutUndone(runs).flatMap((run) => shapesOf(run, commands).map((typed) => ({ run, typed })));
+  const calls = withoutUndone(runs, readCall).flatMap((run) =>
+    shapesOf(run, commands, readCall).map((typed) => ({ run, typed })),
+  );
   for (const { run, typed } of calls) {
     const positions = positionsMeantBy(run, typed, commands, states);
     const own = positions.map((position): Match => {
@@ -73,26 +77,30 @@ export function matchRuns(commands: readonly CallShape[], runs: readonly StepRun
 const [startAction, restartAction] = ['kafka-lab broker start', 'kafka-lab broker restart'];
 
 /** A run in the step's own terms: a restart counts as stops and starts, and a start completes a restart. */
-function shapesOf({ words, hasFailed }: StepRun, commands: readonly CallShape[]): readonly CallShape[] {
+function shapesOf(
+  { words, hasFailed }: StepRun,
+  commands: readonly CallShape[],
+  readCall: CallReader,
+): readonly CallShape[] {
   const stepHas = (action: string) => commands.some((each) => each.action === action);
   if (!stepHas(restartAction))
-    return plainCallsOf(words)
+    return plainCallsOf(words, readCall)
       .slice(0, hasFailed ? 1 : undefined)
-      .map(shapeOf);
-  const typed = shapeOf(words);
+      .map((each) => shapeOf(each, readCall));
+  const typed = shapeOf(words, readCall);
   return [typed.action === startAction && !stepHas(startAction) ? { ...typed, action: restartAction } : typed];
 }
 
 /** Leaves out each `undo`, and the runs since the change that it has taken back. */
-function withoutUndone(runs: readonly StepRun[]): readonly StepRun[] {
+function withoutUndone(runs: readonly StepRun[], readCall: CallReader): readonly StepRun[] {
   const kept: StepRun[] = [];
   for (const run of runs) {
-    const { action, plainWords, changes } = shapeOf(run.words);
+    const { action, plainWords, changes } = shapeOf(run.words, readCall);
     if (action !== 'kafka-lab undo' || !changes) kept.push(run);
     else if (!run.hasFailed) {
       for (let left = Number(plainWords[0] ?? 1); left > 0 && kept.length > 0; ) {
         const undone = kept.pop()!;
-        if (!undone.hasFailed && shapeOf(undone.words).changes) left--;
+        if (!undone.hasFailed && shapeOf(undone.words, readCall).changes) left--;
       }
     }
   }

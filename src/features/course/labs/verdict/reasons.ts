@@ -1,4 +1,5 @@
 import type { Phrase } from '../../../../base/text/phrase';
+import type { CallReader } from '../../../../base/typedCall';
 import { readNothing, type StepRun } from '../../../../storage/files/stepRuns';
 import type { Hint } from '../format/lab';
 import { shapeOf } from './callShape';
@@ -19,6 +20,7 @@ export interface JudgedLine {
   readonly commands: StepCommands;
   readonly runs: readonly StepRun[];
   readonly matches: readonly Match[];
+  readonly readCall: CallReader;
 }
 
 /**
@@ -52,9 +54,9 @@ export function damageBy({ before, after }: JudgedLine): Phrase | undefined {
 }
 
 /** A learner may type `kafka-server-stop 1` for `kafka-lab broker stop 1`. The script prints nothing. */
-export function stopOfAllBrokers({ runs, before, after }: JudgedLine): Phrase | undefined {
+export function stopOfAllBrokers({ runs, before, after, readCall }: JudgedLine): Phrase | undefined {
   const stopped = before.runningBrokers.filter((id) => !after.runningBrokers.includes(id));
-  const stops = runs.filter(({ words }) => shapeOf(words).tool === 'kafka-server-stop');
+  const stops = runs.filter(({ words }) => shapeOf(words, readCall).tool === 'kafka-server-stop');
   if (stops.length !== 1 || stopped.length < 2 || after.runningBrokers.length > 0) return undefined;
   return ['kafka-server-stop has stopped every broker of the machine: {0}. It ignores a plain id.', stopped.join(', ')];
 }
@@ -67,10 +69,10 @@ export function hintAbout({ before, after }: JudgedLine): Hint | undefined {
 }
 
 /** Says how a change differs from the step's command. Undefined in a task, whose text gives only the goal. */
-export function differenceFromText({ commands, runs, matches }: JudgedLine): Phrase | undefined {
-  const run = runs.findLast(({ words }) => shapeOf(words).changes);
+export function differenceFromText({ commands, runs, matches, readCall }: JudgedLine): Phrase | undefined {
+  const run = runs.findLast(({ words }) => shapeOf(words, readCall).changes);
   if (!run) return undefined;
-  const typed = shapeOf(run.words);
+  const typed = shapeOf(run.words, readCall);
   const { position, isRepeated } = matches.find((each) => each.run === run) ?? {};
   // Such as `broker kill 2` for `broker stop 2`.
   const node = typed.targets.get('')?.value;

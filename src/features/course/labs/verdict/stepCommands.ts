@@ -1,5 +1,6 @@
 import { storedWords } from '../../../../base/secrets/storedWords';
 import { simpleCommandsOf } from '../../../../base/text/typedWords';
+import type { CallReader } from '../../../../base/typedCall';
 import { Addresses } from '../../../../sim/model/addresses';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { Progress, StepProgress } from '../../../../storage/files/labProgress';
@@ -32,6 +33,7 @@ interface CurrentStep {
   readonly stepProgress: StepProgress;
   readonly folder: LabFolder;
   readonly advisor: LabAdvisor;
+  readonly readCall: CallReader;
   read<T>(action: (view: StoredCluster) => T): T;
 }
 
@@ -61,12 +63,12 @@ export class StepCommands {
   ) {}
 
   static async of(attempt: CurrentStep): Promise<StepCommands> {
-    const { step, progress, folder, advisor, unansweredQuestion } = attempt;
+    const { step, progress, folder, advisor, unansweredQuestion, readCall } = attempt;
     const askedParts = partsUpTo(step, unansweredQuestion);
     const commands = consoleGroupsOf([...step.parts, ...(step.solution ?? [])]).flatMap((block) =>
       (blockFor(block, progress)?.entries ?? []).map(({ command, expectedOutput }) => ({
         text: command,
-        shape: shapeOfCommand(command),
+        shape: shapeOfCommand(command, readCall),
         block,
         hasOutput: expectedOutput !== '',
         isAsked: askedParts.includes(block),
@@ -76,7 +78,7 @@ export class StepCommands {
     const shapes = commands.map(({ shape }) => shape);
     const runs = stepRunsIn(folder.path) ?? [];
     const matchWith = (expectedProblems: readonly (string | undefined)[] | undefined) =>
-      matchRuns(shapes, runs, { expectedProblems, isLiveServer: (list) => isLiveServer(attempt, list) });
+      matchRuns(shapes, runs, { expectedProblems, readCall, isLiveServer: (list) => isLiveServer(attempt, list) });
     // The trial of the solution is slow, and matters only after an error.
     const needsTrial = matchWith(undefined).matches.some(
       ({ run, hasWorked }) => hasWorked && run.problem !== undefined,
@@ -153,10 +155,13 @@ export function noteAsRun({ folder, progress }: CurrentStep, command: string, ha
 
 /** A tool notes its own run. This notes a line that is a command of the step, and that has started no such tool. */
 export function noteTypedLine(attempt: CurrentStep, line: string, exitCode: number, earlierRuns: number): void {
-  const typed = shapeOfCommand(line);
+  const { readCall } = attempt;
+  const typed = shapeOfCommand(line, readCall);
   const runs = stepRunsIn(attempt.folder.path)?.slice(earlierRuns) ?? [];
-  if (runs.some(({ words }) => shapeOf(words).action === typed.action)) return;
-  const command = solutionOf(attempt.step, attempt.progress).find((each) => isSameCall(typed, shapeOfCommand(each)));
+  if (runs.some(({ words }) => shapeOf(words, readCall).action === typed.action)) return;
+  const command = solutionOf(attempt.step, attempt.progress).find((each) =>
+    isSameCall(typed, shapeOfCommand(each, readCall)),
+  );
   // In another line, the name of the tool may be only an argument.
   if (command !== undefined && (typed.tool === undefined || isSameText(line, command)))
     noteAsRun(attempt, command, exitCode !== 0 && typed.tool !== undefined);

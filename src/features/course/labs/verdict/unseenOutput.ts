@@ -9,10 +9,10 @@ import { type StepCommand, StepCommands } from './stepCommands';
  * prove the changes. That leaves the looks at the result, and the commands that fail on purpose.
  */
 export async function commandsWithUnseenOutput(attempt: LabAttempt): Promise<readonly string[]> {
-  const { step, advisor, folder } = attempt;
+  const { step, advisor, folder, readCall } = attempt;
   if (step.solution || (step.parts.at(-1)?.kind !== 'prose' && step.shownWhenDone.length === 0)) return [];
   const { all, pending, finalLooks, runs } = await StepCommands.of(attempt);
-  const typed = runs.flatMap(({ words }) => plainCallsOf(words).map(shapeOf));
+  const typed = runs.flatMap(({ words }) => plainCallsOf(words, readCall).map((each) => shapeOf(each, readCall)));
   const sinceChange = typed.slice(typed.findLastIndex(({ changes }) => changes) + 1);
   const unseen = pending.filter((command) => {
     const candidates = finalLooks.includes(command) ? sinceChange : typed;

@@ -68,7 +68,7 @@ export class LineJudge {
     const commands = await StepCommands.of(attempt);
     const runs = commands.runs.slice(start.runCount);
     const matches = commands.matches.filter(({ run }) => runs.includes(run));
-    const line: JudgedLine = { text, before: start, after, commands, runs, matches };
+    const line: JudgedLine = { text, before: start, after, commands, runs, matches, readCall: attempt.readCall };
     const ofOperator = await this.operatorJudge.judge(attempt, line);
     if (ofOperator) return ofOperator;
     if (isDone(attempt, line)) return verdictOnGoal(attempt, line);
@@ -197,12 +197,12 @@ async function deadEndOf(attempt: LabAttempt): Promise<Stuck | undefined> {
 /** False if an earlier line has left the solution's way, or if this one has written or read only some records. */
 async function hasCaused(
   { advisor, folder, step }: LabAttempt,
-  { text, runs, matches }: JudgedLine,
+  { text, runs, matches, readCall }: JudgedLine,
   stuck: Stuck,
 ): Promise<boolean> {
   if (
     stuck.mistake === undefined ||
-    !runs.some(({ words }) => isSameCall(shapeOf(words), shapeOfCommand(stuck.mistake!)))
+    !runs.some(({ words }) => isSameCall(shapeOf(words, readCall), shapeOfCommand(stuck.mistake!, readCall)))
   )
     return false;
   if (!matches.some(({ typed }) => typed.action === 'write' || typed.action === 'kafka-console-consumer')) return true;

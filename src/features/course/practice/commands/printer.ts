@@ -195,12 +195,13 @@ export class RoundPrinter {
 
   private hintText(): string {
     const { exercise, item } = this.round;
+    const { readCall } = this.context;
     const calls = exercise.solution.filter(callsTool);
-    const tools = calls.map((call) => outlineOf(call).tool);
-    if (item.hints === 1) return toolHint(tools, this.translate);
+    const tools = calls.map((call) => outlineOf(call, readCall).tool);
+    if (item.hints === 1) return toolHint(tools, this.translate, readCall);
     // JSON has the derived sentence in a field of its own.
     const hardPart = !this.isJson || exercise.hint ? this.hardPart() : '';
-    return `${toolHint(calls, this.translate)} ${hardPart}`.trim();
+    return `${toolHint(calls, this.translate, readCall)} ${hardPart}`.trim();
   }
 
   private hardPart(): string {

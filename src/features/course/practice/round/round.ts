@@ -95,18 +95,21 @@ export class Round {
   }
 
   get typedCalls(): readonly CallShape[] {
-    return (stepRunsIn(practiceFolder(this.home)) ?? []).flatMap(({ words }) => plainCallsOf(words).map(shapeOf));
+    return (stepRunsIn(practiceFolder(this.home)) ?? []).flatMap(({ words }) => this.shapesOf(words));
   }
 
   /** Whether the learner has typed the calls of the solution, in any spelling. */
   get usedUsualWay(): boolean {
     const typed = this.typedCalls;
     const usual = this.exercise.solution
-      .map(callOf)
-      .flatMap(plainCallsOf)
-      .map(shapeOf)
+      .flatMap((command) => this.shapesOf(callOf(command)))
       .filter(({ tool }) => tool !== undefined);
     return usual.every((call) => typed.some((each) => isSameCall(each, call)));
+  }
+
+  private shapesOf(words: readonly string[]): readonly CallShape[] {
+    const { readCall } = this.context;
+    return plainCallsOf(words, readCall).map((call) => shapeOf(call, readCall));
   }
 
   /** Lets the commands use the round's cluster. */

@@ -1,6 +1,6 @@
 import type { TopicPartition } from '../../../../base/protocol/topicPartition';
 import { optionValue } from '../../../../base/typedCall';
-import { readCall } from '../../../common/command/arguments/readCall';
+import { readKafkaCall } from '../../../common/command/arguments/kafkaCall';
 import type { Attempt } from './attempt';
 import type { Change } from './facts';
 import { type Condition, readsFact } from './goal';
@@ -40,6 +40,7 @@ function hasWrongReplicas(attempt: Attempt, { owner, pattern, target }: Conditio
 function isPlacedByHand({ view, history }: Attempt, { topic, partition }: TopicPartition): boolean {
   const creations = history.records({ type: 'PartitionRecord', topicId: view.topic(topic)!.topicId, partition });
   return [...creations].some(
-    ({ cause }) => cause.kind === 'command' && optionValue(readCall(cause.words), 'replica-assignment') !== undefined,
+    ({ cause }) =>
+      cause.kind === 'command' && optionValue(readKafkaCall(cause.words), 'replica-assignment') !== undefined,
   );
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { thisRelease } from '../../../../../src/base/oldEffects';
+import { readCall } from '../../../../../src/cli/readCall';
 import {
   commandOf,
   isHarmless,
@@ -7,7 +8,6 @@ import {
   kindOf,
 } from '../../../../../src/features/course/drills/playing/moves';
 import { waitOf } from '../../../../../src/features/course/drills/playing/play';
-import '../../../../useOwnReader';
 
 const moveOf = (line: string) => ({ words: line.split(' ') });
 
@@ -42,11 +42,11 @@ test.each([
   ['kafka-lab drill hint', 'free'],
   ['kafka-topics --help', 'free'],
   ['kafka-topics --list --help', 'run'],
-])('in a drill, %s is %s', (line, expected) => expect(kindOf(moveOf(line).words)).toBe(expected));
+])('in a drill, %s is %s', (line, expected) => expect(kindOf(moveOf(line).words, readCall)).toBe(expected));
 
 test('a wait has exactly one duration', () => {
   const waits = ['--lang ko 2s', '2s 3s', '2s --fast'].map((rest) =>
-    waitOf(moveOf(`kafka-lab clock advance ${rest}`).words),
+    waitOf(moveOf(`kafka-lab clock advance ${rest}`).words, readCall),
   );
   expect(waits).toEqual([2000, undefined, undefined]);
 });

@@ -1,12 +1,12 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
+import { readCall } from '../../../../../src/cli/readCall';
 import { DrillCatalog } from '../../../../../src/features/course/drills/format/catalog';
 import { blindStrategyErrors } from '../../../../../src/features/course/drills/lint/blindStrategies';
 import { kindOf } from '../../../../../src/features/course/drills/playing/moves';
 import { projectFolder, Sandbox } from '../../../../process/sandbox';
 import { mayFail } from '../../../../uncheckedFailures';
-import '../../../../useOwnReader';
 
 let sandbox = new Sandbox();
 afterEach(() => {
@@ -295,11 +295,11 @@ describe('lab lint of a drill', () => {
 });
 
 test('a command that is added later is closed', () => {
-  expect(kindOf(['kafka-lab', 'x-ray'])).toBe('closed');
+  expect(kindOf(['kafka-lab', 'x-ray'], readCall)).toBe('closed');
 });
 
 test('a script that acts despite --help is recorded', () => {
-  expect(kindOf(['kafka-server-stop', '--help'])).toBe('run');
+  expect(kindOf(['kafka-server-stop', '--help'], readCall)).toBe('run');
 });
 
 test('lab 17 names no cause, and restarts pass only one of its scenarios', () => {

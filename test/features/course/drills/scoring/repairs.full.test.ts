@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { english } from '../../../../../src/base/text/phrase';
+import { readCall } from '../../../../../src/cli/readCall';
 import { DrillCatalog } from '../../../../../src/features/course/drills/format/catalog';
 import { causeOfDrill } from '../../../../../src/features/course/drills/format/drill';
 import { fill, scenarioOf } from '../../../../../src/features/course/drills/incident/scenario';
@@ -25,7 +26,12 @@ test.each(Object.entries({ ...games, ...(isLong && moreGames) }))('drill %s', as
     );
     for (const [game, commands, expected] of ofDrill) {
       const lines = [...commands, `kafka-lab drill diagnose ${causes.join(' ')}`];
-      const outcome = await stage.play(movesOf(lines.map((line) => fill(line, scenario.incidents[0].values))));
+      const outcome = await stage.play(
+        movesOf(
+          lines.map((line) => fill(line, scenario.incidents[0].values)),
+          readCall,
+        ),
+      );
       const score = scoreOf(scenario, outcome, await stage.playSolution());
       const reasons = [...outcome.problems, ...outcome.weaknesses.map(({ problem }) => problem)].map(english);
       reasons.push(...seriousHarm(outcome, await stage.playSolution()).map(english));

@@ -5,6 +5,7 @@ import { nearestProfile } from '../../../../../src/base/profiles/profiles';
 import { err } from '../../../../../src/base/result';
 import { english } from '../../../../../src/base/text/phrase';
 import { shellQuote } from '../../../../../src/base/text/shell';
+import { readCall } from '../../../../../src/cli/readCall';
 import {
   type Check,
   type CheckResult,
@@ -23,7 +24,6 @@ import {
 } from '../../../../../src/features/course/labs/real/kafkaLabReplacement';
 import { stopNode } from '../../../../../src/sim/cluster/nodes';
 import { projectFolder, Sandbox } from '../../../../process/sandbox';
-import '../../../../useOwnReader';
 import { Served } from '../../../common/wire/served';
 
 let closing: (() => Promise<unknown>)[] = [];
@@ -150,7 +150,7 @@ describe('kafka-lab on a real cluster', () => {
   const play = async (lines: readonly string[], stepChecks: readonly string[] = []) => {
     const cluster = new FakeCluster();
     let nowMs = 0;
-    const commands = new KafkaLabReplacement(cluster, cluster.actions, () => (nowMs += 1000));
+    const commands = new KafkaLabReplacement(cluster, cluster.actions, () => (nowMs += 1000), readCall);
     commands.stepChecks = stepChecks.map(checkOf);
     for (const line of lines) {
       const argv = line.split(' ');
@@ -187,7 +187,12 @@ describe('kafka-lab on a real cluster', () => {
   test('reports an error also if a shell runs the command', async () => {
     const cluster = new FakeCluster();
     const failingFault = () => Promise.reject(new Error('no'));
-    const commands = new KafkaLabReplacement(cluster, { ...cluster.actions, injectFault: failingFault }, () => 0);
+    const commands = new KafkaLabReplacement(
+      cluster,
+      { ...cluster.actions, injectFault: failingFault },
+      () => 0,
+      readCall,
+    );
     const call = { folder: '', home: '', name: 'kafka-lab', argv: ['broker', 'kill', '1'], input: new Uint8Array() };
     expect(await commands.answer(call)).toMatchObject({ exitCode: 1 });
     expect(commands.error).toEqual(new Error('no'));

@@ -1,3 +1,4 @@
+import { readCall } from '../../../../../src/cli/readCall';
 import { answerCall } from '../../../../../src/entry/commands';
 import { evaluateCheck, queryValue } from '../../../../../src/features/common/checks/check';
 import { LabAttempt } from '../../../../../src/features/course/labs/attempt/labAttempt';
@@ -24,6 +25,7 @@ import { TypedShell } from './prompt';
 
 export const host = {
   runCall: (call) => answerCall({ ...call, givesUpAfterMs: 15 * 60_000 }),
+  readCall,
   withCluster: (path, action) => withSession(path, new Output(() => {}), action),
   wallClock: Date.now,
   packageFolder: projectFolder,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { readCall } from '../../../../../src/cli/readCall';
 import { callOf, shapeOfCommand } from '../../../../../src/features/course/labs/verdict/callShape';
 import { matchRuns } from '../../../../../src/features/course/labs/verdict/matchRuns';
-import '../../../../useOwnReader';
 
 /** A line that begins with "!" has failed. */
 function match(commands: readonly string[], lines: readonly string[], expectedProblems: readonly string[] = []) {
@@ -9,7 +9,8 @@ function match(commands: readonly string[], lines: readonly string[], expectedPr
     const hasFailed = line.startsWith('! ');
     return { words: callOf(line), hasFailed, problem: hasFailed ? 'exit 1' : undefined };
   });
-  return matchRuns(commands.map(shapeOfCommand), runs, { expectedProblems, isLiveServer: (list) => list !== 'dead:1' });
+  const shapes = commands.map((command) => shapeOfCommand(command, readCall));
+  return matchRuns(shapes, runs, { expectedProblems, readCall, isLiveServer: (list) => list !== 'dead:1' });
 }
 
 const stop = 'kafka-lab broker stop 3';

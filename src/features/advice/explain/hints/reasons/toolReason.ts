@@ -4,7 +4,7 @@ import { optionValue } from '../../../../../base/typedCall';
 import { findPartition } from '../../../../../sim/model/findPartition';
 import { hasStaleMetadata } from '../../../../../sim/model/linkedNodes';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
-import { readCall } from '../../../../common/command/arguments/readCall';
+import { readKafkaCall } from '../../../../common/command/arguments/kafkaCall';
 import type { ToolRun } from '../../../../common/command/toolRuns/toolWatcher';
 import { keyedWrites } from '../../diagnosis/symptoms';
 import { cutsToController, firstOf, ofBroker, ofController, slowLinks } from './blockers';
@@ -26,7 +26,7 @@ export function toolReason(view: StoredCluster, run: ToolRun): Phrase | undefine
 
 /** With --zookeeper, the tool places the replicas itself, so no request shows that brokers are missing. */
 function ownPlacementReason(view: StoredCluster, { clients, words }: ToolRun): Reason | undefined {
-  const replicas = Number(optionValue(readCall(words), 'replication-factor'));
+  const replicas = Number(optionValue(readKafkaCall(words), 'replication-factor'));
   return replicas > 0 && clients.includes('zookeeper-client') ? placementReason(view, replicas) : undefined;
 }
 

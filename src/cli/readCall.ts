@@ -1,5 +1,8 @@
 import { type Command, CommanderError } from 'commander';
-import { type CallOption, callOption, type TypedCall, typedCall } from '../base/typedCall';
+import { SmallCache } from '../base/smallCache';
+import { commandNameIn } from '../base/text/commandNames';
+import { type CallOption, type CallReader, callOption, type TypedCall, typedCall } from '../base/typedCall';
+import { readKafkaCall } from '../features/common/command/arguments/kafkaCall';
 import type { CliContext } from '../features/common/command/context';
 import { entryOf, programFor } from './cli';
 
@@ -16,8 +19,20 @@ function readingProgram([first = '']: readonly string[]): Command {
   return programs.get(entry)!;
 }
 
+/** After each typed line, a lab reads all commands of its step again. A reading depends only on the words. */
+const readCalls = new SmallCache<string, TypedCall | undefined>(500);
+
+/** No feature may import the definitions of kafka-lab's commands, so a feature gets this reader in its context. */
+export const readCall: CallReader = (words) => {
+  const [program = '', ...argv] = words;
+  const key = JSON.stringify(words);
+  if (!readCalls.has(key))
+    readCalls.set(key, commandNameIn(program) === 'kafka-lab' ? readOwnCall(argv) : readKafkaCall(words));
+  return readCalls.get(key);
+};
+
 /** Reads a call of kafka-lab with commander and the definitions of the commands. */
-export function readOwnCall(typed: readonly string[]): TypedCall {
+function readOwnCall(typed: readonly string[]): TypedCall {
   const argv = typed[0] === 'help' ? [...typed.slice(1), '--help'] : typed;
   const verbs: string[] = [];
   const options: CallOption[] = [];
