@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { homedir, tmpdir, userInfo } from 'node:os';
+import { delimiter } from 'node:path';
 import Database from 'better-sqlite3';
 import { unlessFailed } from '../../base/unlessFailed';
 import { ClusterFileError } from '../files/fileErrors';
@@ -20,7 +21,7 @@ import {
   processNamespace,
   sleepSync,
 } from './runningProcess';
-import { scriptOnPath } from './shell/clockPrograms';
+import { scriptInFolders } from './shell/clockPrograms';
 import { LabBash } from './shell/labBash';
 import { programSupport } from './shell/programSupport';
 import { startingServers } from './shell/startingJobs';
@@ -142,7 +143,11 @@ const processes: Processes = {
       if (isWindows) closeAllConnections();
       cleanUp();
     }),
-  scriptOnPath: (path) => scriptOnPath(path),
+  scriptOnPath: (path) => {
+    // The programs are always in one of our temporary folders. Without one, a command need not load their code.
+    const folders = path.split(delimiter).filter((each) => /kafka-lab-(?:shell|test|run|env)-/.test(each));
+    return folders.length > 0 ? scriptInFolders(folders) : undefined;
+  },
   startingServers: () => (isWindows ? undefined : startingServers()),
   programSupport: () => programSupport,
   setCommandLine: (text) => {

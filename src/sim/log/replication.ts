@@ -6,6 +6,7 @@ import { allowedLagMs, minInsyncReplicas } from '../model/effectiveConfig';
 import { asKnownToLeader, knowsEpoch } from '../model/linkedNodes';
 import { isConsideredAlive, isSameIncarnation } from '../model/liveness';
 import { emptyLog, type ReplicaLog } from '../model/log';
+import { isIsrTooSmall } from '../model/partitionHealth';
 import { planFetchNow } from '../model/quotaUsage';
 import { isInternalTopic } from '../model/topicNames';
 import type { ClusterView, Turn } from '../model/turn';
@@ -36,7 +37,7 @@ export function effectiveMinIsr(view: ClusterView, partition: Partition): number
 
 /** Whether the ISR is too small for a write with acks=all. */
 export function isBelowMinIsr(view: ClusterView, partition: Partition): boolean {
-  return partition.isr.length < effectiveMinIsr(view, partition);
+  return isIsrTooSmall(partition.isr, effectiveMinIsr(view, partition));
 }
 
 /**

@@ -3,6 +3,7 @@ import { hasActiveLeader, requiredIsrSize } from '../log/replication';
 import { bytesOfLog, segmentsOf } from '../log/segments';
 import type { ClusterNode, Partition } from '../model/cluster';
 import { emptyLog, type ReplicaLog } from '../model/log';
+import { isIsrTooSmall } from '../model/partitionHealth';
 import type { ClusterView } from '../model/turn';
 import type { MetricBean } from './metric';
 
@@ -49,7 +50,7 @@ const partitionMetrics: readonly PartitionMetric[] = [
   leaderMetric('UnderReplicated', (_view, partition) =>
     partition.isr.length < originalReplicaCount(partition) ? 1 : 0,
   ),
-  leaderMetric('UnderMinIsr', (view, partition) => (partition.isr.length < minIsrOf(view, partition) ? 1 : 0)),
+  leaderMetric('UnderMinIsr', (view, partition) => (isIsrTooSmall(partition.isr, minIsrOf(view, partition)) ? 1 : 0)),
   leaderMetric('AtMinIsr', (view, partition) => (partition.isr.length === minIsrOf(view, partition) ? 1 : 0)),
   leaderMetric('InSyncReplicasCount', (_view, { isr }) => isr.length),
   leaderMetric('ReplicasCount', (_view, partition) => originalReplicaCount(partition)),

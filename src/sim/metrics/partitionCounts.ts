@@ -3,7 +3,7 @@ import { requiredIsrSize } from '../log/replication';
 import { noLeader, type Topic } from '../model/cluster';
 import type { PartitionTexts } from '../model/clusterState';
 import { hasStaleMetadata, partitionsKnownTo } from '../model/linkedNodes';
-import { isUnderReplicated } from '../model/partitionHealth';
+import { isIsrTooSmall, isUnderReplicated } from '../model/partitionHealth';
 import type { ClusterView } from '../model/turn';
 
 /** The counts that a broker reports for its partitions (kafka.server.ReplicaManager). */
@@ -91,7 +91,7 @@ export class PartitionCounts {
     const minIsr = minIsrOf(leader, replicas.length);
     counts.leaders++;
     if (isUnderReplicated({ replicas, isr, addingReplicas: brokerIdList(partition.adding) })) counts.underReplicated++;
-    if (isr.length < minIsr) counts.underMinIsr++;
+    if (isIsrTooSmall(isr, minIsr)) counts.underMinIsr++;
     if (isr.length === minIsr) counts.atMinIsr++;
   }
 

@@ -1,74 +1,51 @@
+import { configTable } from '../../base/profiles/configs/configDefinition';
+import { topicConfigs39 } from '../../base/profiles/configs/topicConfigs39';
 import { type NumberSetting, parseSetting, type SettingValue, settingValue } from '../../base/profiles/settingValues';
 import type { ClusterNode } from './cluster';
 import type { ClusterView } from './turn';
 
-/** Long.MAX_VALUE, which means no limit. */
-const longMax = 2n ** 63n - 1n;
+/** The topic configurations that logs use. */
+const logConfigNames = [
+  'cleanup.policy',
+  'compression.type',
+  'message.timestamp.type',
+  'message.timestamp.before.max.ms',
+  'message.timestamp.after.max.ms',
+  'message.timestamp.difference.max.ms',
+  'segment.bytes',
+  'segment.ms',
+  'segment.jitter.ms',
+  'flush.messages',
+  'flush.ms',
+  'index.interval.bytes',
+  'segment.index.bytes',
+  'retention.ms',
+  'retention.bytes',
+  'min.cleanable.dirty.ratio',
+  'min.compaction.lag.ms',
+  'max.compaction.lag.ms',
+  'delete.retention.ms',
+] as const;
+
+export type LogConfigName = (typeof logConfigNames)[number];
+
+export const isLogConfig = (name: string): name is LogConfigName => logConfigNames.some((each) => each === name);
+
+/** Only 3.9 defines all of these. If a later release has another default, it is in `profile.defaults`. */
+const definitions = configTable(topicConfigs39());
+
 const msPer = { hours: 3_600_000, minutes: 60_000, ms: 1 } as const;
 
-/** How a topic configuration gets its value if the topic does not set it. */
-interface Definition {
-  /** The broker configurations, highest priority first. `factor` converts a value into the topic's unit. */
-  readonly brokerSynonyms: readonly (readonly [name: string, factor: number])[];
-  readonly defaultValue: string;
-}
-
-const withBrokerConfig = (name: string, defaultValue: string): Definition => ({
-  brokerSynonyms: [[name, 1]],
-  defaultValue,
-});
-
-/** The topic configurations that logs use. A value in `profile.defaults` overrides `defaultValue`. */
-const definitions = {
-  'cleanup.policy': withBrokerConfig('log.cleanup.policy', 'delete'),
-  'compression.type': withBrokerConfig('compression.type', 'producer'),
-  'message.timestamp.type': withBrokerConfig('log.message.timestamp.type', 'CreateTime'),
-  'message.timestamp.before.max.ms': withBrokerConfig('log.message.timestamp.before.max.ms', String(longMax)),
-  'message.timestamp.after.max.ms': withBrokerConfig('log.message.timestamp.after.max.ms', String(longMax)),
-  'message.timestamp.difference.max.ms': withBrokerConfig('log.message.timestamp.difference.max.ms', String(longMax)),
-  'segment.bytes': withBrokerConfig('log.segment.bytes', String(2 ** 30)),
-  'segment.ms': {
-    brokerSynonyms: [
-      ['log.roll.ms', msPer.ms],
-      ['log.roll.hours', msPer.hours],
-    ],
-    defaultValue: String(168 * msPer.hours),
-  },
-  'segment.jitter.ms': {
-    brokerSynonyms: [
-      ['log.roll.jitter.ms', msPer.ms],
-      ['log.roll.jitter.hours', msPer.hours],
-    ],
-    defaultValue: '0',
-  },
-  'flush.messages': withBrokerConfig('log.flush.interval.messages', String(longMax)),
-  'flush.ms': {
-    brokerSynonyms: [
-      ['log.flush.interval.ms', msPer.ms],
-      ['log.flush.scheduler.interval.ms', msPer.ms],
-    ],
-    defaultValue: String(longMax),
-  },
-  'index.interval.bytes': withBrokerConfig('log.index.interval.bytes', '4096'),
-  'segment.index.bytes': withBrokerConfig('log.index.size.max.bytes', '10485760'),
-  'retention.ms': {
-    brokerSynonyms: [
-      ['log.retention.ms', msPer.ms],
-      ['log.retention.minutes', msPer.minutes],
-      ['log.retention.hours', msPer.hours],
-    ],
-    defaultValue: String(168 * msPer.hours),
-  },
-  'retention.bytes': withBrokerConfig('log.retention.bytes', '-1'),
-  'min.cleanable.dirty.ratio': withBrokerConfig('log.cleaner.min.cleanable.ratio', '0.5'),
-  'min.compaction.lag.ms': withBrokerConfig('log.cleaner.min.compaction.lag.ms', '0'),
-  'max.compaction.lag.ms': withBrokerConfig('log.cleaner.max.compaction.lag.ms', String(longMax)),
-  'delete.retention.ms': withBrokerConfig('log.cleaner.delete.retention.ms', '86400000'),
-} satisfies Readonly<Record<string, Definition>>;
-
-export type LogConfigName = keyof typeof definitions;
-
-export const isLogConfig = (name: string): name is LogConfigName => Object.hasOwn(definitions, name);
+/** The broker configurations with a lower priority than the definition's. `factor` converts a value into ms. */
+const furtherSynonyms: { readonly [Name in LogConfigName]?: readonly (readonly [name: string, factor: number])[] } = {
+  'segment.ms': [['log.roll.hours', msPer.hours]],
+  'segment.jitter.ms': [['log.roll.jitter.hours', msPer.hours]],
+  'flush.ms': [['log.flush.scheduler.interval.ms', msPer.ms]],
+  'retention.ms': [
+    ['log.retention.minutes', msPer.minutes],
+    ['log.retention.hours', msPer.hours],
+  ],
+};
 
 /** Where the settings of logs come from: the cluster's present state, or a reader of its history. */
 export interface ConfigSource extends Pick<ClusterView, 'profile' | 'configs'> {
@@ -104,15 +81,17 @@ export class LogConfig {
   text(name: LogConfigName): string {
     const topicValue = this.topicConfigs.get(name);
     if (topicValue !== undefined) return topicValue;
-    const { brokerSynonyms, defaultValue }: Definition = definitions[name];
+    const { brokerConfigName, defaultValue } = definitions.get(name)!;
     this.layers ??= this.readLayers();
     for (const layer of this.layers) {
-      for (const [brokerConfigName, factor] of brokerSynonyms) {
-        const value = layer(brokerConfigName);
+      const ownValue = layer(brokerConfigName!);
+      if (ownValue !== undefined) return ownValue;
+      for (const [synonym, factor] of furtherSynonyms[name] ?? []) {
+        const value = layer(synonym);
         if (value !== undefined) return factor === 1 ? value : String(parseSetting.number(value) * factor);
       }
     }
-    return defaultValue;
+    return defaultValue!;
   }
 
   private readLayers(): readonly ((name: string) => string | undefined)[] {

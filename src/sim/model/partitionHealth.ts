@@ -17,6 +17,11 @@ export function hasReplicaOutOfSync({ replicas, isr }: Pick<Placement, 'replicas
   return isr.length < replicas.length;
 }
 
+/** Whether an ISR has fewer replicas than the minimum that acks=all needs. */
+export function isIsrTooSmall(isr: readonly number[], minIsr: number): boolean {
+  return isr.length < minIsr;
+}
+
 export interface PartitionHealth {
   readonly hasNoLeader: boolean;
   /** As in `kafka-topics --under-min-isr-partitions`, which includes every partition without a leader. */
@@ -33,7 +38,7 @@ export interface PartitionHealth {
 /** @param hasLeader the listed leader counts. Without a controller, a dead broker stays listed */
 export function healthOf(placement: Placement, hasLeader: boolean, minIsr: number): PartitionHealth {
   const { leader, replicas, isr } = placement;
-  const isUnderMinIsr = !hasLeader || isr.length < minIsr;
+  const isUnderMinIsr = !hasLeader || isIsrTooSmall(isr, minIsr);
   return {
     hasNoLeader: !hasLeader,
     isUnderMinIsr,

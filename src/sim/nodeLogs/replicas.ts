@@ -2,7 +2,9 @@ import { compareTexts } from '../../base/compareTexts';
 import { groupBy } from '../../base/protocol/perTopic';
 import { isLagTimer } from '../model/causes';
 import { noLeader } from '../model/cluster';
+import { isIsrTooSmall } from '../model/partitionHealth';
 import type { PartitionChangeRecord } from '../model/records';
+import { minIsrForWrites } from '../rules/writes';
 import { immutableMapOrder, mutableMapOrder, scalaClassName, settingsOf, trieOrder } from './collections';
 import { sendToController } from './controllerChannels';
 import type { LoggedCluster } from './loggedCluster';
@@ -73,7 +75,7 @@ function isUnderMinIsr(
   const configured = Number(
     cluster.configs.get(`topic ${topicPartition.topic}`)?.get(name) ?? cluster.numberSetting(node, name),
   );
-  return isr.length < Math.min(configured, replicas.length);
+  return isIsrTooSmall(isr, minIsrForWrites(configured, replicas.length, /* strictMinIsr */ true));
 }
 
 /** True if the partition's leader requested this change. False if the controller started it. */

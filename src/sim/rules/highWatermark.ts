@@ -2,6 +2,7 @@
 
 import type { Partition } from '../model/cluster';
 import type { ReplicaLog } from '../model/log';
+import { isIsrTooSmall } from '../model/partitionHealth';
 
 /** The `fetchedOffset` of a follower that has not fetched from its new leader yet. */
 export const unknownOffset = -1;
@@ -37,7 +38,7 @@ export function isHighWatermarkHeld(
   { isr }: Pick<Partition, 'isr'>,
   { minIsr, strictMinIsr, sharesEpoch }: WatermarkConditions,
 ): boolean {
-  return !isr.every(sharesEpoch) || (strictMinIsr && isr.length < minIsr);
+  return !isr.every(sharesEpoch) || (strictMinIsr && isIsrTooSmall(isr, minIsr));
 }
 
 /**

@@ -5,6 +5,7 @@ import { scalaSetOrder } from '../../base/jvm/scalaOrder';
 import type { Profile } from '../../base/profiles/profile';
 import { noLeader, type Partition } from '../model/cluster';
 import type { ReplicaLog } from '../model/log';
+import { isIsrTooSmall } from '../model/partitionHealth';
 import type { LeaderAndIsrChange } from './election';
 import { commonEndOffset, startOfLeaderEpoch } from './lineage';
 
@@ -110,7 +111,7 @@ export function nextElr(
   uncleanShutdownIds: readonly number[],
   minIsr: number,
 ): readonly number[] {
-  if (newIsr.length >= minIsr) return [];
+  if (!isIsrTooSmall(newIsr, minIsr)) return [];
   const candidates = javaIntHashSetOrder([...new Set([...elr, ...isr])]);
   return candidates.filter((id) => !newIsr.includes(id) && !uncleanShutdownIds.includes(id));
 }

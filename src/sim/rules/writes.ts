@@ -4,6 +4,7 @@ import { type Failure, failure } from '../../base/protocol/errors';
 import type { Acks } from '../../base/protocol/fields';
 import type { Partition } from '../model/cluster';
 import type { ReplicaLog } from '../model/log';
+import { isIsrTooSmall } from '../model/partitionHealth';
 import { epochAt } from './lineage';
 
 /**
@@ -16,7 +17,7 @@ export function minIsrForWrites(minInsyncReplicas: number, replicaCount: number,
 
 /** A leader refuses a write with acks=all (-1) if the ISR is too small (Partition.appendRecordsToLeader). */
 export function refusalBeforeAppend({ isr }: Pick<Partition, 'isr'>, acks: Acks, minIsr: number): Failure | undefined {
-  return acks === -1 && isr.length < minIsr ? failure('NOT_ENOUGH_REPLICAS') : undefined;
+  return acks === -1 && isIsrTooSmall(isr, minIsr) ? failure('NOT_ENOUGH_REPLICAS') : undefined;
 }
 
 /** Records that a leader has appended. */
@@ -45,5 +46,5 @@ export function confirmationOf(
   // Another broker led in between, and this broker truncated the records before it became leader again.
   if (epochAt(log, write.endOffset - 1) !== write.leaderEpoch) return failure('NOT_LEADER_OR_FOLLOWER');
   if (log.highWatermark < write.endOffset) return 'waiting';
-  return partition.isr.length < minIsr ? failure('NOT_ENOUGH_REPLICAS_AFTER_APPEND') : 'confirmed';
+  return isIsrTooSmall(partition.isr, minIsr) ? failure('NOT_ENOUGH_REPLICAS_AFTER_APPEND') : 'confirmed';
 }

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
+import { configCatalog } from '../../../src/base/profiles/configs/configCatalog';
 import { kafka43kraft } from '../../../src/base/profiles/kafka43kraft';
-import { type ConfigSource, firstLogTaskMs, LogConfig } from '../../../src/sim/model/logConfig';
+import { profiles } from '../../../src/base/profiles/profiles';
+import { type ConfigSource, firstLogTaskMs, isLogConfig, LogConfig } from '../../../src/sim/model/logConfig';
 
 // The recording setting-precedence shows this order on real clusters.
 
@@ -38,6 +40,13 @@ test.each([
 ])("a topic inherits the broker's policy %s", (policy, deletes, compacts) => {
   const config = configWith({ file: { 'log.cleanup.policy': policy } });
   expect([config.hasDeletePolicy, config.isCompacted]).toEqual([deletes, compacts]);
+});
+
+test.each(Object.values(profiles))('without a setting, a log has the defaults of $id', (profile) => {
+  const config = new LogConfig({ profile, configs: () => new Map(), node: () => undefined }, 't', 1);
+  const used = [...configCatalog(profile.id).topic.values()].filter(({ name }) => isLogConfig(name));
+  expect(used.length).toBeGreaterThan(15);
+  for (const { name, defaultValue } of used) expect(config.text(name), name).toBe(defaultValue);
 });
 
 test('the periodic tasks of logs begin 30 s after the start, unless the broker sets another delay', () => {

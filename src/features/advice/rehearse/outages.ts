@@ -6,6 +6,7 @@ import type { HistoryEntry } from '../../../sim/model/history';
 import { isOpenToClients } from '../../../sim/model/linkedNodes';
 import { isBroker, isConsideredAlive } from '../../../sim/model/liveness';
 import { addedLosses, type LossesByEpoch } from '../../../sim/model/lossesByEpoch';
+import { isIsrTooSmall } from '../../../sim/model/partitionHealth';
 import type { PartitionChangeRecord } from '../../../sim/model/records';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { WriteTarget } from './testWrites';
@@ -145,7 +146,7 @@ export class OutageTracker {
           hasAssumedCatchUp: false,
           nextLeader: null,
           withoutLeader: new ProblemTimer(!this.runningIds.has(leader)),
-          belowMinIsr: new ProblemTimer(inSync.length < minIsr),
+          belowMinIsr: new ProblemTimer(isIsrTooSmall(inSync, minIsr)),
           hasUncleanElection: false,
         };
         states[partition] = state;
@@ -246,7 +247,7 @@ export class OutageTracker {
     if (state.leader !== noLeader && (leader !== undefined || replicas))
       state.minIsr = requiredIsrSize(view, state.topic.name, state.leader, state.replicas.length);
     if (isr) state.isr = brokerIdList(isr.filter((id) => !isLagging(id)).join());
-    state.belowMinIsr.update(state.isr.length < state.minIsr, timeMs);
+    state.belowMinIsr.update(isIsrTooSmall(state.isr, state.minIsr), timeMs);
     this.trackLeader(state, timeMs);
   }
 

@@ -2,6 +2,7 @@ import { settingIn } from '../../../base/profiles/settingValues';
 import { noLeader } from '../../../sim/model/cluster';
 import { brokerSetting } from '../../../sim/model/effectiveConfig';
 import type { FaultKind } from '../../../sim/model/faults';
+import { isIsrTooSmall } from '../../../sim/model/partitionHealth';
 import { PastConfigs } from '../../../sim/model/pastConfigs';
 import type { ClusterRecord } from '../../../sim/model/records';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
@@ -172,7 +173,7 @@ function shrinksBelowMinIsr(
   const id = after.leader === noLeader ? before.leader : after.leader;
   const leader = { id, properties: configs.node(id)?.properties ?? {} };
   const minIsr = settingIn(configs.configs('topic', topic), name) ?? brokerSetting(configs, leader, name);
-  return before.isr.length >= minIsr && after.isr.length < minIsr;
+  return !isIsrTooSmall(before.isr, minIsr) && isIsrTooSmall(after.isr, minIsr);
 }
 
 /** Each record of the history, with the names of its subjects: ["orders", "orders-0"], ["2"] for broker 2, or []. */

@@ -3,7 +3,7 @@ import { english, type Phrase } from '../../../base/text/phrase';
 import type { Partition, Topic } from '../../../sim/model/cluster';
 import { minInsyncReplicas } from '../../../sim/model/effectiveConfig';
 import { aliveBrokerIds, isSameIncarnation } from '../../../sim/model/liveness';
-import { hasReplicaOutOfSync, healthOf } from '../../../sim/model/partitionHealth';
+import { hasReplicaOutOfSync, healthOf, isIsrTooSmall } from '../../../sim/model/partitionHealth';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { RealPartition, RealView } from './realView';
 import { whyNotLeading, whyOffline, whyOutOfSync } from './reasons';
@@ -74,7 +74,7 @@ export function countedPartitions(
   const isCounted = (partition: Partition): boolean => {
     const minIsr = minInsyncReplicas(view, partition.topic, partition.leader);
     if (hasOldRules && fact === 'isUnderReplicated') return hasReplicaOutOfSync(partition);
-    if (hasOldRules && fact === 'isUnderMinIsr') return partition.isr.length < minIsr;
+    if (hasOldRules && fact === 'isUnderMinIsr') return isIsrTooSmall(partition.isr, minIsr);
     return factsOf(partition, brokers, minIsr)[fact];
   };
   return topics.flatMap((topic) => view.partitions(topic).filter(isCounted));

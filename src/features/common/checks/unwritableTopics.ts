@@ -5,6 +5,7 @@ import { effectiveMinIsr, hasActiveLeader } from '../../../sim/log/replication';
 import { clientPlaces } from '../../../sim/model/addresses';
 import type { Partition, Topic } from '../../../sim/model/cluster';
 import { LogConfig } from '../../../sim/model/logConfig';
+import { isIsrTooSmall } from '../../../sim/model/partitionHealth';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { Reachability } from '../../../sim/story/reachability';
 import { hangingFollowers } from '../obstacles/blockedWrites';
@@ -80,7 +81,7 @@ function outageOf(view: StoredCluster, reachability: Reachability, partition: Pa
   if (clientPlaces.every((place) => reachability.whyUnreachable(place, view.node(partition.leader)!)))
     return ['no client can reach the leader of {0}', name];
   const minIsr = effectiveMinIsr(view, partition);
-  if (partition.isr.length < minIsr)
+  if (isIsrTooSmall(partition.isr, minIsr))
     return ['the ISR size of {0} is {1}, but min.insync.replicas requires {2}', name, partition.isr.length, minIsr];
   return undefined;
 }

@@ -1,6 +1,7 @@
 import { displayWidth } from '../../../base/text/columns';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { tableLines } from '../../../base/text/table';
+import { isIsrTooSmall } from '../../../sim/model/partitionHealth';
 import type { Canvas } from '../../common/command/printing/canvas';
 import type { BrokerOverview } from '../../common/findings/brokers';
 import type { PartitionOverview } from '../../common/findings/partitions';
@@ -81,7 +82,7 @@ function problemsText(partition: PartitionOverview, silentIds: ReadonlySet<numbe
   const texts: readonly Phrase[] = [
     ...(offline ? [leader === null ? (['offline'] as const) : (['offline: {0} is gone', leader] as const)] : []),
     ...(isSilent ? [['leader {0} does not answer', leader] as const] : []),
-    ...(underMinIsr && isr.length < minIsr ? [['under min ISR: {0} < {1}', isr.length, minIsr] as const] : []),
+    ...(underMinIsr && isIsrTooSmall(isr, minIsr) ? [['under min ISR: {0} < {1}', isr.length, minIsr] as const] : []),
     ...(lostRecords > 0 ? [['{0} lost after an acknowledgement', countPhrase(lostRecords, 'record')] as const] : []),
     ...(underReplicated ? [['{0} of {1} in sync', isr.length, replicas.length] as const] : []),
     ...(notPreferred && leader !== null ? [['led by {0}, not {1}', leader, replicas[0]!] as const] : []),

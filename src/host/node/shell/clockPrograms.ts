@@ -55,14 +55,9 @@ export function announceBashLine(pathFolder: string): string {
   return `echo $$ >|${shellQuote(join(pathFolder, folderName, bashIdName))}`;
 }
 
-/** See `Processes`. */
-export function scriptOnPath(path: string): BashScript | undefined {
-  // The programs are always in one of our temporary folders.
-  const folders = path
-    .split(delimiter)
-    .filter((each) => /kafka-lab-(?:shell|test|run|env)-/.test(each))
-    .map((each) => join(each, folderName));
-  const folder = folders.find((each) => isAbsolute(each) && existsSync(each));
+/** The script whose clock programs are in the first of these folders of the PATH that has any. */
+export function scriptInFolders(pathFolders: readonly string[]): BashScript | undefined {
+  const folder = pathFolders.map((each) => join(each, folderName)).find((each) => isAbsolute(each) && existsSync(each));
   if (folder === undefined) return undefined;
   // The script may have ended meanwhile.
   const owner = unlessFailed((): ScriptOwner => JSON.parse(readFileSync(join(folder, 'owner'), 'utf8')));

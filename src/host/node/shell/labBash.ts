@@ -18,7 +18,7 @@ import {
 } from '../../interfaces/shell';
 import { clusterKindCommand, dockerNames } from '../../process/dockerNames';
 import { mayChangeClockMode } from '../../process/scriptClock';
-import { scriptOnPath, writeClockPrograms } from './clockPrograms';
+import { scriptInFolders, writeClockPrograms } from './clockPrograms';
 import { DockerGuard } from './dockerGuard';
 
 const defaultTimeoutMs = 60_000;
@@ -157,7 +157,7 @@ export class LabBash implements LabShell {
       input,
     });
     if (this.hasExited) return;
-    if (mayChangeClockMode.test(argv[0] ?? '')) scriptOnPath(this.linksFolder)?.forgetClockMode();
+    if (mayChangeClockMode.test(argv[0] ?? '')) scriptInFolders([this.linksFolder])?.forgetClockMode();
     const prints = texts.map(
       ({ stream, text }) => `printf %s ${shellQuote(text.replaceAll('\0', ''))}${stream === 2 ? ' >&2' : ''}\n`,
     );

@@ -25,6 +25,8 @@ export interface Diagnosis extends Pick<Symptom, 'kind' | 'subject' | 'troubles'
   readonly because: readonly Phrase[];
   /** The faulty conditions among these. */
   readonly causes: readonly Pick<Suspect, 'kind' | 'nodes' | 'text'>[];
+  /** See `Obstacles`. */
+  readonly hasUnknownCause?: true;
   readonly notes?: readonly Phrase[];
   /** The cluster time (ms) of the diagnosis. */
   readonly nowMs: number;
@@ -101,7 +103,8 @@ async function nextLeaders(
   return { next, repairs: await leaderRepairs(runTrial, partition, solutions, next, baseline) };
 }
 
-function withoutTrials({ symptom, sentences, because, causes, notes, lastsBecause, nowMs }: SymptomCase): Diagnosis {
+function withoutTrials(known: SymptomCase): Diagnosis {
+  const { symptom, sentences, because, causes, hasUnknownCause, notes, lastsBecause, nowMs } = known;
   const { kind, subject, troubles } = symptom;
   return {
     kind,
@@ -110,6 +113,7 @@ function withoutTrials({ symptom, sentences, because, causes, notes, lastsBecaus
     ...(troubles && { troubles }),
     nowMs,
     because,
+    ...(hasUnknownCause && { hasUnknownCause }),
     causes: causes.map(({ kind, nodes, text }) => ({ kind, nodes, text })),
     ...(notes.length > 0 && { notes }),
     ...(lastsBecause.length > 0 && { lastsBecause }),

@@ -34,11 +34,6 @@ export function printDiagnosis(printer: ExplainPrinter, diagnosis: Diagnosis, de
   printFixes(printer, diagnosis, detail);
 }
 
-/** A follower that an imported cluster keeps out of the ISR may be catching up in the real one. */
-function hasUnknownCause({ because }: Diagnosis): boolean {
-  return because.some(([sentence]) => sentence === 'broker {0} was outside the ISR when the cluster was copied');
-}
-
 const downClauses: readonly string[] = ['{0} crashed at {1}', '{0} has been stopped since {1}', '{0} is not running'];
 
 function withOneRowForNodes({ because }: Diagnosis): readonly Phrase[] {
@@ -71,7 +66,7 @@ function printForecast(printer: ExplainPrinter, diagnosis: Diagnosis, isWhole: b
     endsAtMs !== undefined &&
     repairs.length === 0 &&
     diagnosis.kind !== 'no-broker' &&
-    !hasUnknownCause(diagnosis)
+    !diagnosis.hasUnknownCause
   )
     printer.printText(['It does not end by itself.']);
   const ownLoss = next && next.lostCount > 0 ? [lossText(next, topicOf(diagnosis))] : [];

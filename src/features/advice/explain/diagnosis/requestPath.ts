@@ -13,6 +13,7 @@ import {
   registeredBrokerIds,
   servingBrokerIds,
 } from '../../../../sim/model/liveness';
+import { isIsrTooSmall } from '../../../../sim/model/partitionHealth';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../sim/model/topicNames';
 import { brokersPhrase } from '../../../../sim/story/basicEvents';
@@ -38,6 +39,8 @@ export interface Obstacles {
   readonly because: readonly Phrase[];
   /** Those that are faulty conditions. The others are Kafka's rules, or need only time. */
   readonly causes: readonly Suspect[];
+  /** A follower that an imported cluster keeps out of the ISR may be catching up in the real one. */
+  readonly hasUnknownCause: boolean;
 }
 
 /** @param suspects those of `suspectsFor`. The result has the same objects */
@@ -48,7 +51,8 @@ export function obstaclesOf(view: StoredCluster, symptom: Symptom, suspects: rea
   // The headline has said that no controller is active.
   const repeats = (clause: Phrase) =>
     symptom.kind === 'no-controller' && clauses.length > 1 && english(clause) === withoutController.other;
-  return { because: clauses.filter((clause) => !repeats(clause)), causes: [...path.causes] };
+  const { causes, hasUnknownCause } = path;
+  return { because: clauses.filter((clause) => !repeats(clause)), causes: [...causes], hasUnknownCause };
 }
 
 const withoutController = {
@@ -71,6 +75,7 @@ class RequestPath {
   /** By their English text, so that an obstacle on two parts of the path is named once. */
   readonly clauses = new Map<string, Phrase>();
   readonly causes = new Set<Suspect>();
+  hasUnknownCause = false;
 
   constructor(
     private readonly view: StoredCluster,
@@ -110,7 +115,7 @@ class RequestPath {
     if ((isInternalTopic(topic) ? storesState : confirmsWrites)(view, partition)) return;
     const minIsr = effectiveMinIsr(view, partition);
     if (this.meet(({ kind }) => kind === 'few-replicas')) return;
-    if (isr.length < minIsr) {
+    if (isIsrTooSmall(isr, minIsr)) {
       this.note(['the ISR has {0}, but min.insync.replicas requires {1}', countPhrase(isr.length, 'broker'), minIsr]);
       for (const id of replicas) if (!isr.includes(id)) this.follower(partition, id);
     } else {
@@ -179,7 +184,9 @@ class RequestPath {
     const obstacle = replicaObstacle(view, partition, id);
     if (obstacle?.kind === 'catching-up' || (obstacle?.kind === 'joining' && !isBlocked)) this.note(obstacle.text);
     const copied = !isBlocked && !obstacle && copiedOutsideIsr(view, partition, id);
-    if (copied) this.note(copied);
+    if (!copied) return;
+    this.note(copied);
+    this.hasUnknownCause = true;
   }
 
   /** Whether something keeps a follower from fetching. */

@@ -8,6 +8,7 @@ import { minInsyncReplicas } from '../../../../sim/model/effectiveConfig';
 import { findPartition } from '../../../../sim/model/findPartition';
 import { asKnownToLeader, roundTripMs } from '../../../../sim/model/linkedNodes';
 import { cutSinceMs, type LinkEnd } from '../../../../sim/model/links';
+import { isIsrTooSmall } from '../../../../sim/model/partitionHealth';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../../sim/model/turn';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
@@ -97,7 +98,7 @@ function reachesController(view: ClusterView, leader: number): boolean {
 export function writeStatus(view: StoredCluster, partition: Partition, isOffline: boolean): WriteStatus {
   const { topic, leader, replicas, isr } = partition;
   const required = effectiveMinIsr(view, partition);
-  const isUnderMinIsr = isr.length < required;
+  const isUnderMinIsr = isIsrTooSmall(isr, required);
   const waitFor = isOffline ? [] : hangingFollowers(view, partition);
   const isTooLarge = unmeetableSizeLimit(view, partition) !== undefined;
   const canChangeIsr = reachesController(view, leader);

@@ -1,4 +1,5 @@
 import { noLeader } from '../../../../sim/model/cluster';
+import { isIsrTooSmall } from '../../../../sim/model/partitionHealth';
 import type { FailureKind, Goal } from '../terms';
 import { isCut, isFetching, isLinked, type Link, repairsFor, wouldFetch } from './links';
 import {
@@ -189,7 +190,7 @@ export function repairsForReplication(cluster: SmallCluster, leader: SmallNode):
 export function repairsForWrite(cluster: SmallCluster, leader: SmallNode): readonly Link[] | undefined {
   const { shape, minIsr } = cluster.facts;
   if (shape.acks === 1) return [];
-  return leader.known.isr.length < minIsr ? undefined : repairsForReplication(cluster, leader);
+  return isIsrTooSmall(leader.known.isr, minIsr) ? undefined : repairsForReplication(cluster, leader);
 }
 
 /** A leader that was replaced while it was frozen answers the writes that have waited for it, when it wakes up. */

@@ -1,3 +1,4 @@
+import { isIsrTooSmall } from '../../../../sim/model/partitionHealth';
 import type { Goal } from '../terms';
 import { isAtRest, repairsForReplication, repairsForWrite } from './choices';
 import { actsAsLeader, nodeOf, type SmallCluster, type SmallNode } from './smallCluster';
@@ -37,7 +38,7 @@ function serves(cluster: SmallCluster, broker: SmallNode, goal: 'stop' | 'read')
 
 export function raisesWatermark(cluster: SmallCluster, leader: SmallNode): boolean {
   const { profile, minIsr } = cluster.facts;
-  const isHeld = profile.strictMinIsr && leader.known.isr.length < minIsr;
+  const isHeld = profile.strictMinIsr && isIsrTooSmall(leader.known.isr, minIsr);
   return !isHeld && repairsForReplication(cluster, leader)?.length === 0;
 }
 
@@ -71,7 +72,7 @@ export function needsFailureForLoss(cluster: SmallCluster): boolean {
   return cluster.nodes.every(
     ({ id, known }) =>
       known.leader !== id ||
-      known.isr.length < cluster.facts.minIsr ||
+      isIsrTooSmall(known.isr, cluster.facts.minIsr) ||
       electable.every((each) => known.isr.includes(each)),
   );
 }

@@ -1,5 +1,6 @@
 import { andMore, joinPhrases, type Message, type Phrase, type Translator } from '../../../../base/text/phrase';
 import { noLeader } from '../../../../sim/model/cluster';
+import { isIsrTooSmall } from '../../../../sim/model/partitionHealth';
 import { isServed, misleadingBroker } from '../model/goals';
 import { isReverseOf, linksOf } from '../model/links';
 import { activeLeader, idsOf, isUp, nodeOf, type SmallCluster, storeId } from '../model/smallCluster';
@@ -202,7 +203,7 @@ function stopSentence(end: SmallCluster, goal: 'stop' | 'read', naming: Naming):
   if (!leader) return ['The partition has no working leader.'];
   if (leader.isRackCut) return ['The leader stays in a rack that is cut off, so the clients outside cannot reach it.'];
   const { isr } = leader.known;
-  if (isr.length >= end.facts.minIsr)
+  if (!isIsrTooSmall(isr, end.facts.minIsr))
     return ['The leader waits for a follower, and reaches no controller to remove it from the ISR.'];
   const left = aboutBrokers(
     isr,

@@ -2,6 +2,7 @@ import { partitionText } from '../../../../../base/protocol/topicPartition';
 import { english, type Phrase } from '../../../../../base/text/phrase';
 import { effectiveMinIsr, hasActiveLeader, isStepwise } from '../../../../../sim/log/replication';
 import { noLeader, type Partition } from '../../../../../sim/model/cluster';
+import { isIsrTooSmall } from '../../../../../sim/model/partitionHealth';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
 import { leadsInOldEpoch } from '../../../../common/findings/staleLeaders';
 import { hangingFollowers } from '../../../../common/obstacles/blockedWrites';
@@ -54,7 +55,7 @@ export function commitReason(view: StoredCluster, partition: Partition): Reason 
   const { isr, replicas } = partition;
   const [name, minIsr] = [partitionText(partition), effectiveMinIsr(view, partition)];
   const blockersOf = (ids: readonly number[]) => ids.flatMap((id) => ofFollower(view, partition, id));
-  if (isr.length < minIsr) {
+  if (isIsrTooSmall(isr, minIsr)) {
     const effect: Phrase = ['The ISR of {0} is smaller than min.insync.replicas={1}', name, minIsr];
     if (replicas.length < minIsr)
       return blockedBy(effect, [['its replication factor is only {0}', replicas.length]], name);
