@@ -86,7 +86,7 @@ export function addInitCommand(program: Command, context: CliContext): void {
     .addOption(
       new Option(
         '--like <source...>',
-        'copy a real cluster: HOST:PORT of a broker, or files with the output of kafka-topics --describe and others',
+        'import a real cluster: HOST:PORT of a broker, or files with the output of kafka-topics --describe and others',
       ).conflicts('brokers'),
     )
     .addOption(

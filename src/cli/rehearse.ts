@@ -23,7 +23,7 @@ function anyVerdictOption(): Option {
 export function addRehearseCommand(program: Command, context: CliContext): void {
   const rehearse = program
     .command('rehearse')
-    .description('try a failure, a restart or a reassignment on a temporary copy; your cluster does not change')
+    .description('try a failure, a restart or a reassignment in a dry run; your cluster does not change')
     .addHelpText(
       'after',
       example('kafka-lab rehearse lose 3', 'kafka-lab rehearse restart', 'kafka-lab rehearse reassign plan.json'),

@@ -57,12 +57,12 @@ describe.skipIf(!browserPath)("the guide's buttons", { timeout: 300_000 }, () =>
     const answer = await terminal.run(mistake);
     expect(answer).toContain('✗');
     const main = guide.locator('.site-guide-foot .site-primary');
-    await visitor.waitForText(main, 'Run the repair');
+    await visitor.waitForText(main, 'Run the fix');
     const repair = (await main.getAttribute('title'))!;
     // At the prompt, the terminal names a command by its short word.
     expect(answer.slice(answer.indexOf('✗'))).toContain(repair.replace(/^kafka-lab (?:lab )?/, ''));
     await main.click();
-    if (repair.startsWith('kafka-lab lab')) await visitor.press('Run the repair', dialog);
+    if (repair.startsWith('kafka-lab lab')) await visitor.press('Run the fix', dialog);
     await visitor.waitForText(main, /^Run$/);
   });
 

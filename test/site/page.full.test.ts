@@ -301,14 +301,14 @@ describe.skipIf(!browserPath)('the page', () => {
     expect(exported.name).toBe('mine.klab');
 
     await terminal.paste(describeOutput.slice(0, 2).join('\n'));
-    await visitor.press('Make the copy');
+    await visitor.press('Import the cluster');
     await visitor.waitForText(dialog, 'pasted.txt, line 1: topic stock has 2 partitions');
     expect(await topics()).toBe('orders\n');
     await dialog.getByRole('textbox').fill(describeOutput.join('\n'));
-    await visitor.press('Make the copy');
-    await visitor.waitForText(dialog, /What the copy does not know[\s\S]*min\.insync\.replicas/);
-    await visitor.press('Look at the copy');
-    await terminal.waitForText('It is a copy with 1 topic');
+    await visitor.press('Import the cluster');
+    await visitor.waitForText(dialog, /What the imported cluster does not know[\s\S]*min\.insync\.replicas/);
+    await visitor.press('Look at the imported cluster');
+    await terminal.waitForText('Imported: 1 topic');
 
     await visitor.drop('theirs.klab', exported.buffer);
     await visitor.press('Load the cluster: theirs.klab');

@@ -31,11 +31,11 @@ export function commandsThatPrint(kind: FactKind): readonly string[] {
 
 /** The sentence for a copy that does not know which facts it has. */
 export const earlierReleaseText: Phrase = [
-  'An earlier kafka-lab made this copy, and did not store which facts it read. Copy the cluster again.',
+  'An earlier kafka-lab imported this cluster, and did not store which facts it read. Import it again.',
 ];
 
 export function droppedSettingsText(names: readonly string[]): Phrase {
-  return ['The copy lacks settings that may change a result: {0}', names.join(', ')];
+  return ['The imported cluster lacks settings that may change a result: {0}', names.join(', ')];
 }
 
 export function staleBrokersText(ids: readonly number[]): Phrase {
@@ -63,17 +63,17 @@ export function* gapTexts(knowledge: Knowledge): Iterable<Phrase> {
     joinPhrases(factKinds.filter((kind) => facts[kind] === state).map((kind) => descriptions[kind].name));
   const [assumed, missing] = [namesWith('assumed'), namesWith('missing')];
   if (assumed) yield ['Assumed, not read: {0}', assumed];
-  if (missing) yield ['Missing in the copy: {0}', missing];
+  if (missing) yield ['Missing in the imported cluster: {0}', missing];
   if (droppedSettings) yield droppedSettingsText(droppedSettings);
   if (staleBrokers) yield staleBrokersText(staleBrokers);
   if (assumedBroker !== undefined)
     yield [
-      'The text names only dead brokers, but one has answered. The copy assumes a running broker {0}.',
+      'The text names only dead brokers, but one has answered. kafka-lab assumes a running broker {0}.',
       assumedBroker,
     ];
   if (unseenTargets)
     yield [
-      'Broker {0} is the target of a reassignment. The text does not show whether it runs, so the copy assumes it.',
+      'Broker {0} is the target of a reassignment. The text does not show whether it runs, so kafka-lab assumes it.',
       unseenTargets.join(', '),
     ];
 }
@@ -82,28 +82,26 @@ export function* gapTexts(knowledge: Knowledge): Iterable<Phrase> {
 export function unreadFactText({ facts, mayHideTopics }: Knowledge, kind: FactKind): Phrase {
   if (kind === 'wholeSource')
     return [
-      'Some lines or answers could not be read. Correct what kafka-lab init reported, and copy the cluster again.',
+      'Some lines or answers could not be read. Correct what kafka-lab init reported, and import the cluster again.',
     ];
   if (kind === 'topics' && facts.topics === 'assumed' && mayHideTopics)
     return ['An authorizer hides the topics that the user may not describe. Only the log directories show them.'];
   if (kind === 'topics')
     return facts.topics === 'missing'
       ? ['The source is filtered or incomplete. It lacks topics, healthy partitions or their settings.']
-      : ['The copy assumes that the text has all topics. Nothing in the text confirms this.'];
+      : ['kafka-lab assumes that the text has all topics. Nothing in the text confirms this.'];
   if (kind === 'throttles')
     return [
-      'A topic lists throttled replicas, but the copy has no rate for them. If no move needs that list, remove it.',
+      'A topic lists throttled replicas, but no rate for them was imported. If no reassignment needs that list, remove it.',
     ];
   if (kind === 'controllerRoles')
-    return [
-      'The controllers of the copy are an assumption. If your brokers are controllers too, the quorum can be lost.',
-    ];
+    return ['The controllers are an assumption. If your brokers are controllers too, the quorum can be lost.'];
   const { name } = descriptions[kind];
-  return facts[kind] === 'assumed' ? ['Assumed, not read: {0}', name] : ['Missing in the copy: {0}', name];
+  return facts[kind] === 'assumed' ? ['Assumed, not read: {0}', name] : ['Missing in the imported cluster: {0}', name];
 }
 
 /** Says that a cluster is a copy, and what it does not know. */
 export function* copyTexts(knowledge: Knowledge): Iterable<Phrase> {
-  yield ['This is a copy of a real cluster, without its records, its history and its epochs.'];
+  yield ['This is an imported cluster, without the records, the history and the epochs of the real one.'];
   yield* gapTexts(knowledge);
 }

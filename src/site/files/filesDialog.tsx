@@ -29,7 +29,7 @@ interface FileUse {
 /** The other commands ask by themselves before they replace work or run a stranger's set-up. */
 const uses: Readonly<Partial<Record<FileKind, FileUse>>> = {
   cluster: { label: ['Load the cluster'], command: 'kafka-lab import', replacesCluster: true },
-  describe: { label: ['Make the copy'], command: 'kafka-lab init --like', replacesCluster: true },
+  describe: { label: ['Import the cluster'], command: 'kafka-lab init --like', replacesCluster: true },
   compose: { label: ['Create the cluster'], command: 'kafka-lab init --compose', replacesCluster: true },
   startedLab: { label: ['Continue the lab'], command: 'kafka-lab import' },
   lab: { label: ['Start the lab'], command: 'kafka-lab lab start' },

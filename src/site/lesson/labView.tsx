@@ -155,7 +155,7 @@ function StepButtons({ step, command, isPlaying }: StepButtonsProps) {
   return (
     <>
       {hasCommand && !mustWrite && (
-        <RunButton command={repair ?? command!} label={[repair ? 'Run the repair' : 'Run']} look="primary" />
+        <RunButton command={repair ?? command!} label={[repair ? 'Run the fix' : 'Run']} look="primary" />
       )}
       {mustWrite && (
         <RunButton command="kafka-lab lab hint" label={[hasToolHint ? 'Show the command' : 'Which tool?']} />

@@ -25,7 +25,7 @@ export function CopyButton() {
   return (
     <>
       <button type="button" onClick={() => setFirstText('')}>
-        {translate(['Copy a real cluster'])}
+        {translate(['Import a real cluster'])}
       </button>
       {firstText !== undefined && <CopyDialog firstText={firstText} onClose={() => setFirstText(undefined)} />}
     </>
@@ -47,7 +47,7 @@ async function makeCopy(text: string): Promise<Result<Copy, Phrase>> {
   const file = await addFile(fileName, new TextEncoder().encode(text));
   if (!file.ok) return file;
   const isCopied = await replaceCluster(safeguard.value, ['kafka-lab', 'init', '--like', file.value.argument]);
-  if (!isCopied) return err(['The copy was not made. The terminal shows why.']);
+  if (!isCopied) return err(['The cluster was not imported. The terminal shows why.']);
   return ok({ gaps: gaps.value, keptWork: safeguardTexts(safeguard.value) });
 }
 
@@ -63,10 +63,10 @@ function CopyDialog({ firstText, onClose }: { readonly firstText: string; readon
   const result = outcome === 'working' ? undefined : outcome;
   if (result?.ok) return <CopyReport copy={result.value} onClose={onClose} />;
   return (
-    <Dialog title={translate(['Copy a real cluster'])} onClose={onClose}>
+    <Dialog title={translate(['Import a real cluster'])} onClose={onClose}>
       <p>
         {translate([
-          'Try a failure or a restart on a simulated copy. Run this on the real cluster, and paste the output:',
+          'Try a failure or a restart in a simulation of your cluster. Run this on the real one, and paste the output:',
         ])}
       </p>
       <pre class="site-output" lang="en">
@@ -86,13 +86,13 @@ function CopyDialog({ firstText, onClose }: { readonly firstText: string; readon
         <p class="site-faint">
           {translate(['The text stays in this browser, and your present cluster is kept.'])}{' '}
           {translate([
-            'The copy knows more if you add the output of kafka-configs, kafka-log-dirs and kafka-consumer-groups.',
+            'kafka-lab knows more if you add the output of kafka-configs, kafka-log-dirs and kafka-consumer-groups.',
           ])}
         </p>
         <Problem text={result?.error} />
         <div class="site-actions">
           <button type="submit" class="site-primary">
-            {translate([outcome === 'working' ? 'Reading the text...' : 'Make the copy'])}
+            {translate([outcome === 'working' ? 'Reading the text...' : 'Import the cluster'])}
           </button>
         </div>
       </form>
@@ -107,8 +107,8 @@ function CopyReport({ copy: { gaps, keptWork }, onClose }: { readonly copy: Copy
     setTimeout(() => typeIntoTerminal('kafka-lab rehearse restart'));
   };
   return (
-    <Dialog title={translate(['The copy of your cluster'])} onClose={onClose}>
-      {gaps.length > 0 && <h3>{translate(['What the copy does not know'])}</h3>}
+    <Dialog title={translate(['Your imported cluster'])} onClose={onClose}>
+      {gaps.length > 0 && <h3>{translate(['What the imported cluster does not know'])}</h3>}
       {gaps.map((gap) => (
         <p key={gap} class="site-faint">
           {gap}
@@ -119,7 +119,7 @@ function CopyReport({ copy: { gaps, keptWork }, onClose }: { readonly copy: Copy
       ))}
       <div class="site-actions">
         <button type="button" class="site-primary" autofocus onClick={onClose}>
-          {translate(['Look at the copy'])}
+          {translate(['Look at the imported cluster'])}
         </button>
         <button type="button" onClick={rehearse}>
           {translate(['Rehearse a rolling restart'])}

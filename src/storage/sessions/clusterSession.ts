@@ -25,7 +25,6 @@ export class ClusterSession implements ClusterHost {
   readonly view: ClusterStore['view'];
   readonly changes: FileChanges; // Detects changes of the file, by this process or by others.
   readonly runningMembers: RunningMembers; // The consumer group members whose processes are running.
-  readonly waitingWriters: WaitingWriters;
   /** True while the command waits in real time. If false, waiting moves the cluster's clock forward. */
   waitsInRealTime = false;
   isPaced = false;
@@ -34,6 +33,7 @@ export class ClusterSession implements ClusterHost {
   /** The writer of the open transaction, while `inOneTransaction` runs. */
   private sharedWriter: TransactionWriter | undefined;
   private slices: Slices | undefined;
+  private ownWaitingWriters: WaitingWriters | undefined;
   private ownWaits: Waits | undefined;
 
   constructor(
@@ -50,7 +50,6 @@ export class ClusterSession implements ClusterHost {
     this.changes = this.transactions.changes;
     this.runningMembers = this.transactions.runningMembers;
     this.time = this.transactions.time;
-    this.waitingWriters = new WaitingWriters(store, (name) => this.changeMeta(name, () => undefined));
     try {
       this.transactions.readClock();
     } catch (error) {
@@ -115,6 +114,12 @@ export class ClusterSession implements ClusterHost {
     } finally {
       this.transactions.isRoutine = wasRoutine;
     }
+  }
+
+  /** Only producers and the clock's commands need this code. */
+  get waitingWriters(): WaitingWriters {
+    this.ownWaitingWriters ??= new WaitingWriters(this.store, (name) => this.changeMeta(name, () => undefined));
+    return this.ownWaitingWriters;
   }
 
   /** Most commands never wait, and start faster without this code. */

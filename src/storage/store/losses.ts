@@ -266,8 +266,8 @@ export class LossCauses {
     for (const [index, change] of dropped.entries()) {
       const { broker } = change;
       const what = addingReplicas.includes(broker)
-        ? 'cancellation of the move to broker {0}'
-        : 'move away from broker {0}';
+        ? 'cancellation of the reassignment to broker {0}'
+        : 'reassignment away from broker {0}';
       this.noteDestroyed(change, 'reassignment', event([what, broker]), dropped.slice(index + 1));
     }
     if (record.leader !== undefined) this.noteLeader(history, record.leader, offset);

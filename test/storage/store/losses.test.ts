@@ -80,7 +80,7 @@ test.each(['2.8-zk', '4.3-kraft'])('in %s, a cancelled move remains the reason f
     `${reassign} --cancel --preserve-throttles`,
     'kafka-lab ledger --summary',
   );
-  expect(ledger).toContain('3 acknowledged, 1 lost: cancellation of the move to broker 2');
+  expect(ledger).toContain('3 acknowledged, 1 lost: cancellation of the reassignment to broker 2');
   expect(await run('kafka-lab broker start 1', 'kafka-lab ledger --summary')).toBe(ledger);
 });
 

@@ -200,8 +200,8 @@ export const clusterHelpSentences = {
   'en for English, ko for Korean': '영어는 en, 한국어는 ko',
 
   // rehearse, metadata, verify and assert.
-  'try a failure, a restart or a reassignment on a temporary copy; your cluster does not change':
-    '임시 사본에서 장애, 재시작, 재할당을 미리 해 봅니다. 내 클러스터는 바뀌지 않습니다',
+  'try a failure, a restart or a reassignment in a dry run; your cluster does not change':
+    '장애, 재시작, 재할당을 모의 실행합니다. 내 클러스터는 바뀌지 않습니다',
   'show which partitions go offline, refuse writes or lose records if brokers die':
     '브로커가 죽으면 어느 파티션이 오프라인이 되거나 쓰기를 거부하거나 레코드를 유실하는지 보여 줍니다',
   'ids of the brokers that die at the same time': '동시에 죽는 브로커의 ID',

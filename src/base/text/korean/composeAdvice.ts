@@ -16,7 +16,7 @@ export const composeAdviceSentences = {
   "the listener's port {0} is not published": '이 리스너의 {0} 포트가 공개되어 있지 않습니다',
   'Topics with the default replication factor cannot be created: {0} is {1}, but the cluster has {2}.':
     '기본 복제 계수로는 토픽을 만들 수 없습니다. {0} 값은 {1}인데 클러스터에는 {2}뿐입니다.',
-  'To repair {0}:': '{0} 파일을 이렇게 고치세요:',
+  'To fix {0}:': '{0} 파일을 이렇게 고치세요:',
   'line {0}: change {1} to {2}': '{0}번째 줄: {1} 값을 바꾸세요: {2}',
   'line {0}: change the port to {1}': '{0}번째 줄: 포트를 바꾸세요: {1}',
   'line {0}, service {1}: add {2} with the value {3}': '{0}번째 줄, {1} 서비스: {2} 변수를 추가하세요. 값: {3}',
@@ -54,13 +54,13 @@ export const composeAdviceSentences = {
   '{0} has no mistake that kafka-lab knows.': '{0}에는 kafka-lab이 아는 실수가 없습니다.',
   'Warning: {0} {1}': '경고: {0} {1}',
   'To keep the records, see: kafka-lab explain': '레코드를 보존하는 방법: kafka-lab explain',
-  'The repair below deletes all topics: {0}.': '아래 방법으로 고치면 모든 토픽이 삭제됩니다: {0}.',
-  'The repair below can lose records.': '아래 방법으로 고치면 레코드가 유실될 수 있습니다.',
-  'On a copy, the repair below loses {0}.': '사본에서 아래 방법을 시험하니 {0}{이/가} 유실되었습니다.',
+  'The fix below deletes all topics: {0}.': '아래 방법으로 고치면 모든 토픽이 삭제됩니다: {0}.',
+  'The fix below can lose records.': '아래 방법으로 고치면 레코드가 유실될 수 있습니다.',
+  'In a dry run, the fix below loses {0}.': '아래 방법을 모의 실행해 보니 {0}{이/가} 유실되었습니다.',
   'docker compose up replaces {0}, and no volume keeps the data.':
     'docker compose up이 {0} 컨테이너를 새로 만드는데, 데이터를 보존할 볼륨이 없습니다.',
-  'To keep the records, change the settings in the present containers instead (tested on a copy):':
-    '레코드를 보존하려면 지금의 컨테이너에서 설정을 바꾸세요(사본에서 확인함):',
+  'To keep the records, change the settings in the present containers instead (tested in a dry run):':
+    '레코드를 보존하려면 지금의 컨테이너에서 설정을 바꾸세요(모의 실행으로 확인함):',
   'To keep the records, save them with kafka-console-consumer first, and write them again afterwards.':
     '레코드를 보존하려면 먼저 kafka-console-consumer로 저장해 두었다가 나중에 다시 쓰세요.',
 } as const;

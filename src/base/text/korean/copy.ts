@@ -2,21 +2,21 @@
 export const copySentences = {
   '1 group': '그룹 1개',
   '{0} groups': '그룹 {0}개',
-  'It is a copy with {0}, {1} and {2}': '복사한 내용: {0}, {1}, {2}',
+  'Imported: {0}, {1} and {2}': '가져온 내용: {0}, {1}, {2}',
   'These brokers count as dead, because no online partition has them in its ISR: {0}':
     '리더가 있는 어떤 파티션의 ISR에도 없어 죽은 것으로 본 브로커: {0}',
   'Left out, because this release does not have these settings: {0}': '이 버전에 없어 복사하지 않은 설정: {0}',
   'Left out, because their offsets could not be written: {0}': '오프셋을 쓸 수 없어 복사하지 않은 그룹: {0}',
   'These brokers are dead, as in the original: {0}': '원본에서도 죽어 있는 노드: {0}',
-  'The original runs another release. The copy follows the rules of {0} (--profile selects others)':
-    '원본은 다른 버전입니다. 사본은 {0}의 규칙을 따릅니다(--profile로 변경 가능)',
+  'The real cluster runs another release. This one follows the rules of {0} (--profile selects others)':
+    '실제 클러스터는 다른 버전입니다. 가져온 클러스터는 {0}의 규칙을 따릅니다(--profile로 변경 가능)',
   'The rack of these dead brokers is not known: {0}': '죽어 있어 랙(rack)을 알 수 없는 브로커: {0}',
   'The first broker is dead, so use --bootstrap-server {0}':
     '첫 번째 브로커가 죽어 있으니 이 주소를 쓰세요: --bootstrap-server {0}',
   'Kafka hides topics and groups that the user may not describe. Compare the numbers above with yours':
     'Describe 권한이 없는 토픽과 그룹은 Kafka가 보여 주지 않습니다. 위 개수가 실제와 같은지 확인하세요',
-  'Not copied: {0}. Reason: {1}': '복사하지 못함: {0}. 이유: {1}',
-  'Not copied: {0} ({1}). Reason: {2}': '복사하지 못함: {0}({1}). 이유: {2}',
+  'Not imported: {0}. Reason: {1}': '가져오지 못함: {0}. 이유: {1}',
+  'Not imported: {0} ({1}). Reason: {2}': '가져오지 못함: {0}({1}). 이유: {2}',
   'whole topics': '토픽 전체',
   'settings of topics': '토픽 설정',
   'offsets of topics': '토픽 오프셋',
@@ -42,8 +42,8 @@ export const copySentences = {
     '{0}: 토픽 {1}의 파티션은 {2}개인데 파티션 {3}의 줄이 없습니다',
   'Save all lines of: kafka-topics --describe --topic {0}':
     '이 명령의 출력을 빠짐없이 저장하세요: kafka-topics --describe --topic {0}',
-  'A copy needs the topics with their partitions. Add a file with the output of: kafka-topics --describe':
-    '사본을 만들려면 토픽과 파티션 정보가 필요합니다. kafka-topics --describe의 출력을 저장한 파일을 추가하세요',
+  'An import needs the topics with their partitions. Add a file with the output of: kafka-topics --describe':
+    '클러스터를 가져오려면 토픽과 파티션 정보가 필요합니다. kafka-topics --describe의 출력을 저장한 파일을 추가하세요',
   '{0}: a port is a number from 1 to 65535': '{0}: 포트는 1~65535여야 합니다',
   '{0}, line {1}': '{0} {1}번째 줄',
   '{0} cannot be read: {1}. Expected {2}': '{0}{을/를} 해석할 수 없습니다: {1}. 필요한 내용: {2}',
@@ -76,7 +76,7 @@ export const copySentences = {
   'the ELR of partitions': '파티션의 ELR',
   'the broker does not offer the request {0}': '브로커가 {0} 요청을 지원하지 않습니다',
   'it lists no running broker': '메타데이터에 실행 중인 브로커가 없습니다',
-  '{0}:{1} cannot be copied: {2}': '{0}:{1}의 사본을 만들 수 없습니다: {2}',
+  '{0}:{1} cannot be imported: {2}': '{0}:{1} 클러스터를 가져올 수 없습니다: {2}',
   'no answer to {0} within {1} ms': '{1} ms 안에 {0} 응답이 오지 않았습니다',
   'the broker is older than Kafka 2.4. {0}': 'Kafka 2.4보다 오래된 브로커입니다. {0}',
   'Use a host name that the certificate has': '인증서에 있는 호스트 이름으로 접속하세요',
@@ -87,8 +87,8 @@ export const copySentences = {
   'Check the user and the password in sasl.jaas.config': 'sasl.jaas.config의 사용자 이름과 비밀번호를 확인하세요',
   'Check security.protocol in the file of --command-config': '--command-config 파일의 security.protocol을 확인하세요',
   'Check sasl.mechanism and security.protocol': 'sasl.mechanism과 security.protocol을 확인하세요',
-  "Save the output of Kafka's own tools and copy that: kafka-lab init --like topics.txt":
-    'Kafka 도구의 출력을 파일로 저장해 사본을 만드세요: kafka-lab init --like topics.txt',
+  "Save the output of Kafka's own tools and import that: kafka-lab init --like topics.txt":
+    'Kafka 도구의 출력을 파일로 저장한 뒤 그 파일을 가져오세요: kafka-lab init --like topics.txt',
   '{0} uses a config provider. Write the value itself into a copy of {1}':
     '{0}에 config provider가 쓰였습니다. {1}{을/를} 복사한 파일에 값을 직접 적으세요',
   'security.protocol must be one of {0}': 'security.protocol은 {0} 중 하나여야 합니다',

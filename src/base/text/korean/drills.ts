@@ -301,8 +301,8 @@ export const drillSentences = {
     '다음에 브로커를 재시작하면 레플리카가 이 속도로만 리더를 따라잡습니다.',
   'Fewer failed controllers are enough to end the majority, and then no partition gets a new leader.':
     '더 적은 수의 컨트롤러 장애로도 과반수가 깨지고, 그러면 새 리더를 선출할 수 없습니다.',
-  'If followers fail, the leader acknowledges records with fewer copies, and one more failure can lose them.':
-    '팔로워가 죽으면 리더는 사본이 더 적은 레코드에도 성공 응답을 보냅니다. 장애가 한 번 더 나면 그 레코드는 유실될 수 있습니다.',
+  'If followers fail, the leader acknowledges records that fewer replicas have, and one more failure can lose them.':
+    '팔로워가 죽으면 리더는 더 적은 레플리카에만 저장된 레코드에도 성공 응답을 보냅니다. 장애가 한 번 더 나면 그 레코드는 유실될 수 있습니다.',
   'If the last replica in sync fails, one that is behind becomes the leader, and records are lost.':
     'ISR의 마지막 레플리카가 죽으면 뒤처진 레플리카가 리더가 되고, 응답까지 받은 레코드가 유실됩니다.',
   'Kafka deletes old records, even the last one of a key.': '키의 마지막 레코드라도 오래되면 삭제됩니다.',
@@ -323,12 +323,12 @@ export const drillSentences = {
     '브로커가 리더를 넘기지 않고 종료하므로 파티션이 한동안 오프라인이 됩니다.',
   'If the last replica in sync fails, the controller does not know which other replica has all records.':
     'ISR의 마지막 레플리카가 죽으면 어느 레플리카에 레코드가 모두 있는지 컨트롤러가 알 수 없습니다.',
-  '{0}: if a broker fails, its partitions go offline, and no other copy exists.':
-    '{0}: 브로커 한 대가 죽으면 그 브로커의 파티션이 오프라인이 되고, 다른 사본은 없습니다.',
+  '{0}: if a broker fails, its partitions go offline, and they have no other replica.':
+    '{0}: 브로커 한 대가 죽으면 그 브로커의 파티션이 오프라인이 되고, 다른 레플리카는 없습니다.',
   '{0}: if a broker fails, its partitions refuse writes with acks=all.':
     '{0}: 브로커 한 대가 죽으면 그 브로커에 레플리카가 있는 파티션이 acks=all 쓰기를 거부합니다.',
-  '{0}: if a broker fails, writes go on, but a new record may have only one copy.':
-    '{0}: 브로커 한 대가 죽어도 쓰기는 계속되지만, 새 레코드의 사본이 하나뿐일 수 있습니다.',
+  '{0}: if a broker fails, writes go on, but a new record may be on only one replica.':
+    '{0}: 브로커 한 대가 죽어도 쓰기는 계속되지만, 새 레코드가 레플리카 하나에만 저장될 수 있습니다.',
   '{0}: if a broker fails, writes go on, and {1} replicas stay in sync.':
     '{0}: 브로커 한 대가 죽어도 쓰기가 계속되고, 레플리카 {1}개가 ISR에 남습니다.',
   'But {0} has only one bootstrap server, so it cannot connect if that broker fails.':

@@ -240,8 +240,8 @@ export const explainSentences = {
   '{0} runs, but is not in sync, and {1}': '{0}{은/는} 실행 중이지만 ISR에 없고, {1}',
   'the quorum has no majority, so no leader or ISR can change': '쿼럼이 과반수를 잃어 리더와 ISR을 바꿀 수 없음',
   'without ZooKeeper, no leader or ISR can change': 'ZooKeeper 없이는 리더와 ISR을 바꿀 수 없음',
-  'the copy has no active controller. It is unknown whether the real cluster has one':
-    '사본에는 활성 컨트롤러가 없음. 실제 클러스터에 있는지는 알 수 없음',
+  'the imported cluster has no active controller. It is unknown whether the real one has':
+    '가져온 클러스터에는 활성 컨트롤러가 없음. 실제 클러스터에 있는지는 알 수 없음',
   'no controller is active, so no leader or ISR can change': '활성 컨트롤러가 없어 리더와 ISR을 바꿀 수 없음',
   '{0} does not answer, so its producers and consumers wait.':
     '{0}{이/가} 응답하지 않아 프로듀서와 컨슈머가 기다립니다.',
@@ -276,8 +276,8 @@ export const explainSentences = {
   'the problem ends': '문제가 사라짐',
   'broker {0} leads': '브로커 {0}{이/가} 리더가 됨',
   '{0} after {1}': '{1} 뒤에 {0}',
-  'The copy cannot know how many acknowledged records it loses.':
-    '성공 응답을 받은 레코드가 몇 개 유실되는지는 사본에서 알 수 없습니다.',
+  'An imported cluster cannot know how many acknowledged records it loses.':
+    '성공 응답을 받은 레코드가 몇 개 유실되는지는 가져온 클러스터에서 알 수 없습니다.',
   'That broker has all committed records, unless its disk has lost some.':
     '디스크에서 유실되지 않았다면, 이 브로커에는 커밋된 레코드가 전부 있습니다.',
   'Other partitions lose {0}.': '다른 파티션에서 {0}{이/가} 유실됩니다.',

@@ -71,7 +71,7 @@ export const findingSentences = {
   'Transactions cannot start or end while their state cannot be written. That affects {0} of {1}.':
     '{1}의 {0}에 상태를 기록할 수 없어서, 여기에 속한 트랜잭션은 시작하거나 끝낼 수 없습니다.',
   '{0} Transactional ids there: {1}.': '{0} 해당하는 트랜잭션 ID: {1}.',
-  'The move of {0} waits: {1}.': '{0}의 재할당이 끝나지 않는 이유: {1}.',
+  'The reassignment of {0} waits: {1}.': '{0}의 재할당이 끝나지 않는 이유: {1}.',
   'no controller is active that could end it': '재할당을 마칠 활성 컨트롤러가 없음',
   'its new replicas are in sync, but the controller looks again only after an ISR change or a restart':
     '새 레플리카는 ISR에 있지만, 컨트롤러는 ISR이 바뀌거나 재시작이 있어야 이를 다시 확인함',
@@ -102,10 +102,10 @@ export const findingSentences = {
   'The controller moves no leader back while a reassignment runs, here that of {0}.':
     '재할당이 진행 중이면 컨트롤러는 어떤 리더도 되돌리지 않습니다. 지금은 {0}의 재할당이 진행 중입니다.',
   '{0} It skips a broker whose imbalance is not above {1}.': '{0} 불균형 비율이 {1} 이하인 브로커는 건너뜁니다.',
-  'On a copy, a replica was still copying at {0}. The trial has not looked further.':
-    '사본에서는 {0}에도 레플리카가 복제를 끝내지 못했습니다. 그 이후는 확인하지 않았습니다.',
-  'On a copy, waiting has not made it the leader of {0}.':
-    '사본에서 기다려 보아도 선호 리더로 돌아가지 않은 파티션: {0}',
+  'In a dry run, a replica was still catching up at {0}. The dry run ended there.':
+    '모의 실행에서는 {0}에도 레플리카가 복제를 끝내지 못했습니다. 그 이후는 확인하지 않았습니다.',
+  'In a dry run, waiting has not made it the leader of {0}.':
+    '모의 실행에서 기다려 보아도 선호 리더로 돌아가지 않은 파티션: {0}',
 
   // Replicas on brokers that are gone.
   '{0} is assigned to {1}, which this cluster does not have':
@@ -119,8 +119,8 @@ export const findingSentences = {
 
   // Predictions and repairs.
   '{0}. A throttle also limits {1}': '{0}. {1}에도 스로틀이 걸려 있습니다',
-  'It is in sync, but a preferred election has failed on a copy of this cluster.':
-    'ISR에는 있지만, 이 클러스터의 사본에서 선호 리더 선출을 실행해 보니 실패했습니다.',
+  'It is in sync, but a preferred election has failed in a dry run.':
+    'ISR에는 있지만, 선호 리더 선출을 모의 실행해 보니 실패했습니다.',
   'The controller may elect it, because of {0} ({1}).':
     '{0} 설정({1})에 따라 컨트롤러가 이 브로커를 선출할 수 있습니다.',
   'You lose {0} ({1} acknowledged): {2}.': '{0}{이/가} 유실됩니다(성공 응답을 받은 것 {1}개): {2}.',
@@ -137,7 +137,8 @@ export const findingSentences = {
   'In general:': '일반적으로는:',
   'On {0}, the disk has no record of this partition.': '{0}의 디스크에는 이 파티션의 레코드가 없습니다.',
   'Last in the ISR: {0}.': '마지막까지 ISR에 있던 것: {0}.',
-  'The copy does not know which records the real disks have.': '사본은 실제 디스크에 어떤 레코드가 있는지 모릅니다.',
+  'An imported cluster does not know which records the real disks have.':
+    '실제 디스크에 어떤 레코드가 있는지는 가져온 클러스터에서 알 수 없습니다.',
   'No disk has all committed records, so every leader lacks some.':
     '커밋된 레코드가 모두 남아 있는 디스크가 없어서, 어느 브로커가 리더가 되어도 일부가 빠집니다.',
   'Every replica has all committed records.': '모든 레플리카에 커밋된 레코드가 전부 있습니다.',
@@ -153,7 +154,7 @@ export const findingSentences = {
   '{0} is frozen': '{0}{이/가} 멈춰 있음',
   '{0} is cut off': '{0}의 연결이 끊김',
   'broker {0} has a wrong address: {1}': '브로커 {0}의 주소가 잘못됨: {1}',
-  'the controller does not look at the move again': '컨트롤러가 재할당을 다시 확인하지 않음',
+  'the controller does not look at the reassignment again': '컨트롤러가 재할당을 다시 확인하지 않음',
   'the replication factor is {0}, so the ISR never reaches min.insync.replicas={1}':
     '복제 계수가 {0}뿐이어서 ISR이 최솟값(min.insync.replicas={1})을 채울 수 없음',
   '{0} does not fit {1}': '{0} 설정이 {1}에 맞지 않음',
@@ -173,8 +174,8 @@ export const findingSentences = {
   'The transactions in {0} cannot start or end.': '{0}에 속한 트랜잭션은 시작하거나 끝낼 수 없습니다.',
   'Broker {0} answers clients, but a cut link blocks its heartbeats. {1}':
     '브로커 {0}{은/는} 클라이언트에는 응답하지만, 링크가 끊겨서 하트비트가 전달되지 않습니다. {1}',
-  'The text names only dead brokers, but one has answered. The copy assumes a running broker {0}.':
-    '출력에는 죽은 브로커만 나오지만 응답한 브로커가 있었습니다. 사본은 브로커 {0}{이/가} 실행 중이라고 가정합니다.',
+  'The text names only dead brokers, but one has answered. kafka-lab assumes a running broker {0}.':
+    '출력에는 죽은 브로커만 나오지만 응답한 브로커가 있었습니다. 브로커 {0}{이/가} 실행 중이라고 가정합니다.',
   '{0} replicas need as many brokers, but the cluster has {1}.':
     '레플리카 {0}개에는 같은 수의 브로커가 필요한데, 클러스터에 있는 것은 {1}입니다.',
   'There is no topic {0}.': '{0} 토픽이 없습니다.',

@@ -18,7 +18,7 @@ export const harmSentences = {
   'number of partitions{0} with the key {1}': '키가 {1}인 레코드가 있는{0} 파티션 수',
   '{0} refuses writes with acks=all: {1}': '{0}{이/가} acks=all 쓰기를 거부함: {1}',
   'The step is done when {0} accepts writes again.': '{0}에 다시 쓸 수 있어야 단계가 끝납니다.',
-  'Find a repair: {0}': '복구 방법 보기: {0}',
+  'Find a fix: {0}': '복구 방법 보기: {0}',
   'A throttle is left: {0}. It can slow down the next broker that catches up.':
     '스로틀이 남아 있습니다: {0}. 다음에 브로커가 밀린 레코드를 복제할 때 느려질 수 있습니다.',
   'After a reassignment, --verify without --preserve-throttles removes it.':

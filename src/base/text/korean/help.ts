@@ -145,8 +145,8 @@ export const helpSentences = {
   'add a line to server.properties of every broker; {id} is its id and {port} its port':
     '모든 브로커의 server.properties에 한 줄을 추가합니다. {id}는 브로커 ID로, {port}는 포트로 바뀝니다',
   'load a cluster that kafka-lab export wrote': 'kafka-lab export로 저장한 클러스터를 불러옵니다',
-  'copy a real cluster: HOST:PORT of a broker, or files with the output of kafka-topics --describe and others':
-    '실제 클러스터의 사본을 만듭니다. 브로커의 HOST:PORT나 kafka-topics --describe 등의 출력을 저장한 파일을 지정합니다',
+  'import a real cluster: HOST:PORT of a broker, or files with the output of kafka-topics --describe and others':
+    '실제 클러스터를 가져옵니다. 브로커의 HOST:PORT나 kafka-topics --describe 등의 출력을 저장한 파일을 지정합니다',
   'with --like HOST:PORT: a client.properties for TLS and SASL':
     '--like HOST:PORT와 함께: TLS와 SASL 설정이 든 client.properties',
   'with --like: replace the names of topics and groups by others of the same length':

@@ -20,7 +20,8 @@ export const labQualitySentences = {
   'the size of the replicas': '레플리카 크기',
   known: '확인됨',
   'not known': '알 수 없음',
-  'a copy gets the sizes from the output of kafka-log-dirs': '사본은 kafka-log-dirs의 출력에서 크기를 읽음',
+  'an imported cluster gets the sizes from the output of kafka-log-dirs':
+    '가져온 클러스터의 크기는 kafka-log-dirs의 출력에서 읽음',
   'the phase of the migration': '마이그레이션 단계',
   throttle: '스로틀 설정',
   'lost answer': '응답 유실',

@@ -89,12 +89,12 @@ export const pageSentences = {
   'truncated at offset {0}': '오프셋 {0}부터 잘라 냄',
   'The ISR is smaller than min.insync.replicas ({0}), so writes with acks=all are refused.':
     'ISR이 min.insync.replicas({0})보다 작아서 acks=all 쓰기는 거부됩니다.',
-  'Acknowledged, but with only one copy: {0} on {1}.': '성공 응답을 받은 {0}의 사본이 {1}에 하나뿐입니다.',
+  'Acknowledged, but on only one replica: {0} on {1}.': '성공 응답을 받은 {0}{이/가} {1}의 레플리카에만 있습니다.',
   'Acknowledged{0}, but missing on the leader.': '성공 응답을 받았지만{0} 리더에 없습니다.',
   'Acknowledged{0}, but missing on every possible leader.':
     '성공 응답을 받았지만{0} 리더가 될 수 있는 어느 레플리카에도 없습니다.',
-  '{0}, which had no copy': '{0}(이 브로커에는 사본이 없었음)',
-  'broker {0} became the leader without a copy': '사본이 없는 브로커 {0}{이/가} 리더가 됨',
+  '{0}, which did not have the record': '{0}(이 브로커에는 레코드가 없었음)',
+  'broker {0} became the leader without the record': '이 레코드가 없는 브로커 {0}{이/가} 리더가 됨',
   '{0} Cause: {1}.': '{0} 원인: {1}.',
   '{0} Find the cause with kafka-lab ledger.': '{0} 원인은 kafka-lab ledger로 확인하세요.',
 
@@ -304,8 +304,8 @@ export const pageSentences = {
   'not acknowledged': '성공 응답 못 받음',
   'a group': '그룹',
   offset: '오프셋',
-  'A committed record is below the high watermark, so consumers can read it. It may still have only one copy.':
-    '커밋된 레코드는 하이 워터마크 앞에 있어 컨슈머가 읽을 수 있습니다. 그래도 사본은 하나뿐일 수 있습니다.',
+  'A committed record is below the high watermark, so consumers can read it. It may still be on only one replica.':
+    '커밋된 레코드는 하이 워터마크 앞에 있어 컨슈머가 읽을 수 있습니다. 그래도 레플리카 하나에만 있을 수 있습니다.',
   'The record is above the high watermark, so consumers do not see it.':
     '하이 워터마크 이후의 레코드라서 컨슈머에 보이지 않습니다.',
   'The producer got an acknowledgement, but the record is lost.':

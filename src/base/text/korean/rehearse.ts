@@ -22,9 +22,9 @@ export const rehearsalSentences = {
   'This is safe only for producers with acks=all.': 'acks=all로 쓰는 프로듀서에만 안전합니다.',
   'This is safe only with acks=all, and if you wait for the full ISR after each broker.':
     'acks=all로 쓰고, 브로커를 하나 재시작할 때마다 ISR이 모두 복구되기를 기다려야 안전합니다.',
-  'Broker {0} has the only copy in sync of {1}. Records can be lost with its disk.':
+  'Broker {0} has the only in-sync replica of {1}. Records can be lost with its disk.':
     '브로커 {0}에만 동기화된 레플리카가 있는 파티션: {1}. 디스크까지 잃으면 레코드가 유실될 수 있습니다.',
-  'Brokers {0} have the only copies in sync of {1}. Records can be lost with their disks.':
+  'Brokers {0} have the only in-sync replicas of {1}. Records can be lost with their disks.':
     '브로커 {0}에만 동기화된 레플리카가 있는 파티션: {1}. 디스크까지 잃으면 레코드가 유실될 수 있습니다.',
   Topic: '토픽',
   'Partition ids': '파티션 번호',
@@ -65,12 +65,12 @@ export const rehearsalSentences = {
   'The plan completes: {0}, {1} to copy': '계획을 완료할 수 있습니다: {0}, 복사할 데이터 {1}',
   'Without writes, the plan completes: {0}, {1} to copy':
     '쓰기가 없으면 계획을 완료할 수 있습니다: {0}, 복사할 데이터 {1}',
-  'Writes to any topic can use up such a low throttle, and then the move never ends. Use a higher one':
+  'Writes to any topic can use up such a low throttle, and then the reassignment never ends. Use a higher one':
     '스로틀이 너무 낮아 다른 토픽의 쓰기만으로도 소진될 수 있고, 그러면 재할당이 끝나지 않습니다. 값을 높이세요',
   'The plan does not complete: {0} stuck': '계획이 완료되지 않습니다: {0} 멈춤',
   '{0} less safe afterwards': '재할당 뒤 장애에 더 취약해짐: {0}',
-  'If the real partitions have data, copy the cluster again and add the output of kafka-log-dirs --describe':
-    '실제 파티션에 데이터가 있다면 kafka-log-dirs --describe 출력을 넣어 사본을 다시 만드세요',
+  'If the real partitions have data, import the cluster again and add the output of kafka-log-dirs --describe':
+    '실제 파티션에 데이터가 있다면 kafka-log-dirs --describe 출력을 넣어 클러스터를 다시 가져오세요',
   'Add --throttle BYTES_PER_SECOND to see how long it takes':
     '걸리는 시간을 보려면 --throttle에 초당 바이트 수를 지정하세요',
   'At {0}/s the reassignment takes about {1}. Broker {2} needs the most time. New records make it longer':
@@ -103,8 +103,8 @@ export const rehearsalSentences = {
     '브로커 {0}의 호스트가 같아서 디스크를 함께 쓸 수 있습니다. 계획에 필요한 공간은 {1}, 여유 공간은 {2}입니다.',
   'A simulation of what was read found no problem with leaders, ISRs or the quorum.':
     '읽어 온 정보로 시뮬레이션한 결과 리더, ISR, 쿼럼에서 문제를 찾지 못했습니다.',
-  'Not checked: load, network, hardware, logins, clients, changes since the copy.':
-    '확인하지 않음: 부하, 네트워크, 하드웨어, 인증, 클라이언트, 복사 이후의 변경',
+  'Not checked: load, network, hardware, logins, clients, changes since the import.':
+    '확인하지 않음: 부하, 네트워크, 하드웨어, 인증, 클라이언트, 가져온 이후의 변경',
   'This is a simulation of what was read: leaders, ISRs and the quorum.':
     '읽어 온 리더, ISR, 쿼럼 정보로 시뮬레이션한 결과입니다.',
 } as const;

@@ -39,7 +39,8 @@ export const shareSentences = {
     '이 클러스터는 링크에 담을 수 없습니다: {0}. 대신 파일을 보내세요: kafka-lab export cluster.klab',
   'its commands give another cluster when they run again, for example because they ran at the same time':
     '명령을 다시 실행하면 다른 클러스터가 됩니다. 여러 명령을 동시에 실행했을 때 이럴 수 있습니다',
-  'it is a copy of a real cluster, which no commands have made': '명령으로 만든 것이 아니라 실제 클러스터의 사본입니다',
+  'it is an imported cluster, which no commands have made':
+    '명령으로 만든 것이 아니라 실제 클러스터에서 가져온 것입니다',
   'an older kafka-lab created it, and did not store what its commands read':
     '이전 버전의 kafka-lab으로 만들어서 명령의 입력이 저장되어 있지 않습니다',
   'real clients have changed it': '실제 클라이언트가 클러스터를 변경했습니다',

@@ -191,20 +191,20 @@ export const siteSentences = {
   'Discard the changes': '변경 사항 버리기',
 
   // The copy of a real cluster.
-  'Copy a real cluster': '운영 클러스터 복사',
-  'Try a failure or a restart on a simulated copy. Run this on the real cluster, and paste the output:':
-    '실제 클러스터의 사본에서 장애나 재시작을 미리 시험해 보세요. 실제 클러스터에서 이 명령을 실행하고 출력을 붙여 넣으세요:',
+  'Import a real cluster': '운영 클러스터 가져오기',
+  'Try a failure or a restart in a simulation of your cluster. Run this on the real one, and paste the output:':
+    '실제 클러스터를 시뮬레이션해서 장애나 재시작을 미리 시험해 보세요. 실제 클러스터에서 이 명령을 실행하고 출력을 붙여 넣으세요:',
   'The output of the command': '명령의 출력',
   'The text stays in this browser, and your present cluster is kept.':
     '붙여 넣은 내용은 브라우저 밖으로 나가지 않으며, 기존 클러스터도 남아 있습니다.',
-  'The copy knows more if you add the output of kafka-configs, kafka-log-dirs and kafka-consumer-groups.':
-    'kafka-configs, kafka-log-dirs, kafka-consumer-groups의 출력을 함께 넣으면 사본이 더 정확해집니다.',
-  'Make the copy': '사본 만들기',
+  'kafka-lab knows more if you add the output of kafka-configs, kafka-log-dirs and kafka-consumer-groups.':
+    'kafka-configs, kafka-log-dirs, kafka-consumer-groups의 출력을 함께 넣으면 결과가 더 정확해집니다.',
+  'Import the cluster': '클러스터 가져오기',
   'Reading the text...': '읽는 중...',
-  'The copy was not made. The terminal shows why.': '사본을 만들지 못했습니다. 이유는 터미널에 있습니다.',
-  'The copy of your cluster': '클러스터 사본',
-  'What the copy does not know': '사본의 한계',
-  'Look at the copy': '사본 보기',
+  'The cluster was not imported. The terminal shows why.': '클러스터를 가져오지 못했습니다. 이유는 터미널에 있습니다.',
+  'Your imported cluster': '가져온 클러스터',
+  'What the imported cluster does not know': '가져온 클러스터에 없는 정보',
+  'Look at the imported cluster': '가져온 클러스터 보기',
   'Rehearse a rolling restart': '롤링 재시작 리허설',
 
   'An accident on a separate cluster.': '별도 클러스터의 사고입니다.',
@@ -245,7 +245,7 @@ export const siteSentences = {
   'Skip the exercise': '문제 건너뛰기',
   'A round of practice is running. Leave it first: kafka-lab practice quit':
     '연습이 진행 중입니다. 먼저 연습을 멈추세요: kafka-lab practice quit',
-  'Run the repair': '복구 명령 실행',
+  'Run the fix': '복구 명령 실행',
   'Close the result': '결과 닫기',
   'Your changes in this step are taken back.': '이 단계에서 바꾼 내용이 취소됩니다.',
   'The cluster returns to the beginning of an earlier step. Your changes since then are taken back.':

@@ -86,10 +86,11 @@ export const toleranceSentences = {
     '투표 노드 과반수가 한 랙에 있지는 않다고 가정합니다. 랙 지정: --controller-racks a,b,c',
   'The search leaves out that {0} failures are enough if they hit the voters and one broker.':
     '투표 노드와 브로커 한 대에 장애가 나면 {0}번으로도 멈추는데, 이 경우는 탐색하지 않습니다.',
-  'The copy lacks the racks of some brokers.': '사본에 일부 브로커의 랙 정보가 없습니다.',
-  'The copy assumes the ELR, which an upgraded cluster may lack. A copy of the running cluster reads it.':
-    '사본은 ELR이 켜져 있다고 가정하지만, 업그레이드한 클러스터에서는 꺼져 있을 수 있습니다. 실행 중인 클러스터를 복사하면 실제 값을 읽습니다.',
-  'The copy lacks {0}, so commits are not counted.': '사본에 {0}{이/가} 없어 오프셋 커밋은 세지 않았습니다.',
+  'The imported cluster lacks the racks of some brokers.': '가져온 클러스터에 일부 브로커의 랙 정보가 없습니다.',
+  'kafka-lab assumes the ELR, which an upgraded cluster may lack. An import from the running cluster reads it.':
+    'ELR이 켜져 있다고 가정했지만, 업그레이드한 클러스터에서는 꺼져 있을 수 있습니다. 실행 중인 클러스터에서 직접 가져오면 실제 값을 읽습니다.',
+  'The imported cluster lacks {0}, so commits are not counted.':
+    '가져온 클러스터에 {0}{이/가} 없어 오프셋 커밋은 세지 않았습니다.',
   'Groups cannot work now, because {0} needs {1} running brokers.':
     '{0} 생성에 브로커 {1}대가 필요해 그룹이 동작하지 않습니다.',
   'One failure can stop writes until a timeout ends, which takes {0} s ({1}).':
@@ -211,7 +212,7 @@ export const toleranceSentences = {
   '{0}, then reassign all partitions': '{0} 후 모든 파티션 재할당',
   'reassign {0} evenly over the racks': '{0}의 레플리카를 랙마다 고르게 재할당',
   'the moved replicas must be copied': '옮기는 레플리카를 복사해야 합니다',
-  'a record can have fewer copies': '레코드의 사본이 줄어들 수 있습니다',
+  'a record can be on fewer replicas': '레코드를 가진 레플리카가 줄어들 수 있습니다',
   'default.replication.factor={0} with min.insync.replicas={1}':
     'default.replication.factor={0} 및 min.insync.replicas={1}',
   'the ELR of Kafka {0} or later': 'Kafka {0} 이상의 ELR',

@@ -17,8 +17,8 @@ export const toolReasonSentences = {
   'Another fix may keep the records: {0}': '레코드를 보존하는 다른 방법이 있을 수 있습니다: {0}',
   'The consumer got no partition in time, and its group depends on {0}':
     '컨슈머가 제때 파티션을 할당받지 못했습니다. 이 그룹은 {0}에 의존합니다',
-  'On a copy of this cluster, such a write was not confirmed in time.':
-    '이 클러스터의 사본에서는 이런 쓰기가 타임아웃 전에 완료되지 않았습니다.',
+  'In a dry run, such a write was not confirmed in time.':
+    '모의 실행에서는 이런 쓰기가 타임아웃 전에 완료되지 않았습니다.',
   'These earlier events may explain the line:': '다음의 이전 이벤트가 이 줄의 원인일 수 있습니다:',
   '{0} Bring it back: {1}': '{0} 다시 실행하세요: {1}',
   '{0} Use {1}, or bring it back: {2}': '{0} {1} 주소를 쓰거나 노드를 다시 실행하세요: {2}',

@@ -4,10 +4,10 @@ export const verdictSentences = {
   'the full list of topics': '전체 토픽 목록',
   'the Kafka release (--profile chooses it)': 'Kafka 버전(--profile로 지정)',
   'the rates of replication throttles': '복제 스로틀 속도',
-  'Broker {0} is the target of a reassignment. The text does not show whether it runs, so the copy assumes it.':
+  'Broker {0} is the target of a reassignment. The text does not show whether it runs, so kafka-lab assumes it.':
     '브로커 {0}{은/는} 재할당 대상입니다. 텍스트만으로는 실행 중인지 알 수 없어 실행 중이라고 가정했습니다.',
   'These nodes lag behind the KRaft leader, or have stopped fetching: {0}. They may fail to vote or drop out.':
-    'KRaft 리더보다 뒤처졌거나 fetch를 멈춘 노드: {0}. 투표할 수 있는지, 클러스터에 남아 있을지는 사본에서 알 수 없습니다.',
+    'KRaft 리더보다 뒤처졌거나 fetch를 멈춘 노드: {0}. 투표할 수 있는지, 클러스터에 남아 있을지는 알 수 없습니다.',
   'At {0} bytes per second, broker {1} sends no records, because its empty answers to followers use up that rate.':
     '초당 {0}바이트는 팔로워에게 보내는 빈 응답만으로 소진되므로 {1}번 브로커가 레코드를 보내지 못합니다.',
   'A replication throttle of {0} bytes per second can keep broker {1} out of the ISR of {2}. Remove it first.':
@@ -22,32 +22,32 @@ export const verdictSentences = {
   'log directories and sizes': '로그 디렉터리와 크기',
   'end offsets': '끝 오프셋',
   'consumer groups': '컨슈머 그룹',
-  'An earlier kafka-lab made this copy, and did not store which facts it read. Copy the cluster again.':
-    '이전 버전의 kafka-lab으로 만든 사본이라 어떤 정보를 읽었는지 알 수 없습니다. 클러스터를 다시 복사하세요.',
+  'An earlier kafka-lab imported this cluster, and did not store which facts it read. Import it again.':
+    '이전 버전의 kafka-lab으로 가져온 클러스터라 어떤 정보를 읽었는지 알 수 없습니다. 다시 가져오세요.',
   'Assumed, not read: {0}': '읽지 못해 가정한 정보: {0}',
-  'Missing in the copy: {0}': '사본에 없는 정보: {0}',
-  'Some lines or answers could not be read. Correct what kafka-lab init reported, and copy the cluster again.':
-    '일부 줄이나 응답을 읽지 못했습니다. kafka-lab init이 알려 준 문제를 고친 뒤 클러스터를 다시 복사하세요.',
+  'Missing in the imported cluster: {0}': '가져온 클러스터에 없는 정보: {0}',
+  'Some lines or answers could not be read. Correct what kafka-lab init reported, and import the cluster again.':
+    '일부 줄이나 응답을 읽지 못했습니다. kafka-lab init이 알려 준 문제를 고친 뒤 클러스터를 다시 가져오세요.',
   'The source is filtered or incomplete. It lacks topics, healthy partitions or their settings.':
     '원본이 필터링되었거나 불완전합니다. 일부 토픽, 정상 파티션 또는 설정이 빠져 있습니다.',
-  'The copy assumes that the text has all topics. Nothing in the text confirms this.':
+  'kafka-lab assumes that the text has all topics. Nothing in the text confirms this.':
     '텍스트에 모든 토픽이 있다고 가정했습니다. 텍스트만으로는 이를 확인할 수 없습니다.',
-  'The controllers of the copy are an assumption. If your brokers are controllers too, the quorum can be lost.':
-    '사본의 컨트롤러 구성은 가정한 것입니다. 브로커가 컨트롤러를 겸한다면 쿼럼이 깨질 수 있습니다.',
-  'This is a copy of a real cluster, without its records, its history and its epochs.':
-    '실제 클러스터의 사본입니다. 원본의 레코드, 이력, 에포크는 없습니다.',
+  'The controllers are an assumption. If your brokers are controllers too, the quorum can be lost.':
+    '컨트롤러 구성은 가정한 것입니다. 브로커가 컨트롤러를 겸한다면 쿼럼이 깨질 수 있습니다.',
+  'This is an imported cluster, without the records, the history and the epochs of the real one.':
+    '실제 클러스터에서 가져온 클러스터입니다. 원본의 레코드, 이력, 에포크는 없습니다.',
   'Not understood, and left out: {0}': '해석하지 못해 제외한 줄: {0}',
-  'The copy does not know why these brokers are out of sync, or whether they catch up: {0}':
-    '뒤처진 이유와 따라잡을 수 있는지를 사본에서는 알 수 없는 브로커: {0}',
-  'The copy does not know whether these brokers are down or only cut off: {0}. Bring them back first.':
-    '죽었는지 연결만 끊겼는지 사본에서는 알 수 없는 브로커: {0}. 먼저 복구하세요.',
-  'The real cluster was reassigning {0}. The copy does not know whether that has finished.':
-    '실제 클러스터는 {0}{을/를} 재할당하던 중이었습니다. 끝났는지는 사본에서 알 수 없습니다.',
+  'It is unknown why these brokers are out of sync, and whether they catch up: {0}':
+    '뒤처진 이유와 따라잡을 수 있는지를 알 수 없는 브로커: {0}',
+  'It is unknown whether these brokers are down or only cut off: {0}. Bring them back first.':
+    '죽었는지 연결만 끊겼는지 알 수 없는 브로커: {0}. 먼저 복구하세요.',
+  'The real cluster was reassigning {0}. It is unknown whether that has finished.':
+    '실제 클러스터는 {0}{을/를} 재할당하던 중이었습니다. 끝났는지는 알 수 없습니다.',
   'Verdict: safe': '판정: 안전함',
   'Verdict: not safe': '판정: 안전하지 않음',
   'Verdict: unknown': '판정: 알 수 없음',
-  'Run these commands on the real cluster, and add their output to a new copy:':
-    '실제 클러스터에서 다음 명령을 실행하고, 그 출력을 넣어 사본을 다시 만드세요:',
+  'Run these commands on the real cluster, and import it again with their output:':
+    '실제 클러스터에서 다음 명령을 실행하고, 그 출력을 넣어 다시 가져오세요:',
   'Writes with acks=all already fail or wait in {0}: {1}': '{0}에서 acks=all 쓰기가 이미 실패하거나 대기 중입니다: {1}',
   '{0} cannot reach broker {1}: {2}': '{0}{이/가} 브로커 {1}에 연결할 수 없습니다: {2}',
   'A link of broker {0} is slow': '브로커 {0}의 네트워크 연결이 느립니다',
@@ -63,22 +63,23 @@ export const verdictSentences = {
     '브로커 {0}{이/가} 아직 따라잡는 중입니다. 동기화될 때까지 기다리세요.',
   'The best order that kafka-lab found: {0}': '찾은 순서 중 가장 나은 순서: {0}',
   'fewer replicas than before: {0} -> {1}': '레플리카 수 감소: {0} -> {1}',
-  'The move starts. Only the log directory is wrong, so the tool fails for: {0}':
-    '이동은 시작됩니다. 로그 디렉터리만 잘못되어 도구가 실패하는 레플리카: {0}',
-  'The copy has its own directories, so the real broker may have this one.':
-    '사본의 디렉터리는 임의로 정한 것이므로 실제 브로커에는 이 디렉터리가 있을 수 있습니다.',
+  'The reassignment starts. Only the log directory is wrong, so the tool fails for: {0}':
+    '재할당은 시작됩니다. 로그 디렉터리만 잘못되어 도구가 실패하는 레플리카: {0}',
+  'The imported cluster has its own directories, so the real broker may have this one.':
+    '가져온 클러스터의 디렉터리는 임의로 정한 것이므로 실제 브로커에는 이 디렉터리가 있을 수 있습니다.',
   'kafka-topics does not show a broker without replicas':
     '레플리카가 없는 브로커는 kafka-topics 출력에 나오지 않습니다',
-  'If broker {0} exists, add the output of {1} to a new copy, or add a broker to this copy: {2}':
-    '브로커 {0}{이/가} 실제로 있다면 {1} 출력을 넣어 사본을 다시 만들거나 이 사본에 브로커를 추가하세요: {2}',
-  'broker {0} was outside the ISR when the cluster was copied':
-    '클러스터를 복사할 때 브로커 {0}{이/가} ISR에 없었습니다',
-  'This was so when the real cluster was copied. The copy does not know why.':
-    '실제 클러스터를 복사할 때부터 이 상태였습니다. 이유는 사본에서 알 수 없습니다.',
-  'The copy does not know which broker was last in the ISR.': 'ISR에 마지막까지 남은 브로커는 사본에서 알 수 없습니다.',
+  'If broker {0} exists, import the cluster again with the output of {1}, or add a broker here: {2}':
+    '브로커 {0}{이/가} 실제로 있다면 {1} 출력을 넣어 다시 가져오거나 이 클러스터에 브로커를 추가하세요: {2}',
+  'broker {0} was outside the ISR when the cluster was imported':
+    '클러스터를 가져올 때 브로커 {0}{이/가} ISR에 없었습니다',
+  'This was so when the real cluster was imported. The reason is unknown.':
+    '실제 클러스터를 가져올 때부터 이 상태였습니다. 이유는 알 수 없습니다.',
+  'An imported cluster does not know which broker was last in the ISR.':
+    'ISR에 마지막까지 남은 브로커는 가져온 클러스터에서 알 수 없습니다.',
   'Only {0} can lead without losing committed records.':
     '커밋된 레코드를 잃지 않고 리더가 될 수 있는 것은 {0}뿐입니다.',
-  'the value in this copy': '이 사본의 값',
+  'the value in this imported cluster': '가져온 클러스터의 값',
   'assumed, not read': '읽지 못해 가정한 값',
   '{0} (assumed)': '{0} (가정)',
   '"killed" is an assumption for broker {0}. The source shows only its absence.':
@@ -86,10 +87,10 @@ export const verdictSentences = {
   'Restarting brokers': '브로커 재시작 중',
   'The temporary folder {0} is full. Free some space, or set {1} to another folder':
     '임시 폴더 {0}의 공간이 부족합니다. 공간을 확보하거나 {1}{을/를} 다른 폴더로 지정하세요',
-  'This is a copy. Its addresses and links are not those of the real cluster.':
-    '이 클러스터는 사본입니다. 주소와 네트워크 연결은 실제 클러스터와 다릅니다.',
-  'This is a copy. It has no members of the real group, and its offsets may be incomplete.':
-    '이 클러스터는 사본입니다. 실제 그룹의 멤버는 없고, 오프셋도 일부 빠져 있을 수 있습니다.',
+  'This cluster is imported. Its addresses and links are not those of the real one.':
+    '가져온 클러스터입니다. 주소와 네트워크 연결은 실제 클러스터와 다릅니다.',
+  'This cluster is imported. It has no members of the real group, and its offsets may be incomplete.':
+    '가져온 클러스터입니다. 실제 그룹의 멤버는 없고, 오프셋도 일부 빠져 있을 수 있습니다.',
   'kafka-server-stop has stopped every broker of the machine: {0}. It ignores a plain id.':
     'kafka-server-stop이 이 서버의 브로커를 모두 종료했습니다: {0}. 뒤에 적은 숫자는 무시됩니다.',
   "kafka-lab's drawing:": 'kafka-lab이 그린 그림:',
@@ -102,10 +103,11 @@ export const verdictSentences = {
     '이 {0}{은/는} kafka-lab의 시뮬레이션이며, PATH에는 실제 Kafka({1})도 있습니다',
   'Call the real tool by its path. To use the simulated cluster of a parent folder, set KAFKA_LAB_HOME to {0}':
     '실제 도구는 전체 경로로 실행하세요. 상위 폴더의 시뮬레이션 클러스터를 쓰려면 KAFKA_LAB_HOME에 지정할 경로: {0}',
-  'This result is about the cluster of a lab or a link, and not about your copy of a real cluster.':
-    '이 결과는 실제 클러스터의 사본이 아니라 실습이나 링크의 클러스터에 대한 것입니다.',
+  'This result is about the cluster of a lab or a link, and not about your imported cluster.':
+    '이 결과는 가져온 클러스터가 아니라 실습이나 링크의 클러스터에 대한 것입니다.',
   'the settings of brokers and topics': '브로커와 토픽의 설정',
-  'The copy lacks settings that may change a result: {0}': '결과에 영향을 줄 수 있지만 사본에 없는 설정: {0}',
+  'The imported cluster lacks settings that may change a result: {0}':
+    '결과에 영향을 줄 수 있지만 가져오지 않은 설정: {0}',
   "These brokers have old metadata, so the controller may not reach them: {0}. Read the controller's log.":
     '메타데이터가 오래된 브로커: {0}. 컨트롤러가 연결하지 못하고 있을 수 있으니 컨트롤러 로그를 확인하세요.',
   'An authorizer hides the topics that the user may not describe. Only the log directories show them.':
@@ -117,8 +119,8 @@ export const verdictSentences = {
   '{0} of broker {1} has only {2} of free space, and may get more. Name a directory with room in log_dirs.':
     '브로커 {1}의 {0}에는 여유 공간이 {2}뿐인데 그보다 많은 데이터가 배치될 수 있습니다. log_dirs에 여유가 있는 디렉터리를 지정하세요.',
   'free disk space was not checked': '디스크 여유 공간은 확인하지 않음',
-  'Not checked: whether the broker that answered had old metadata. A copy of the running cluster checks this.':
-    '응답한 브로커의 메타데이터가 최신인지는 확인하지 않았습니다. 실행 중인 클러스터를 직접 복사하면 확인합니다.',
-  'A topic lists throttled replicas, but the copy has no rate for them. If no move needs that list, remove it.':
-    '스로틀 대상 레플리카가 지정된 토픽이 있지만 사본에는 그 속도가 없습니다. 재할당에 쓰는 목록이 아니라면 제거하세요.',
+  'Not checked: whether the broker that answered had old metadata. An import from the running cluster checks this.':
+    '응답한 브로커의 메타데이터가 최신인지는 확인하지 않았습니다. 실행 중인 클러스터에서 직접 가져오면 확인합니다.',
+  'A topic lists throttled replicas, but no rate for them was imported. If no reassignment needs that list, remove it.':
+    '스로틀 대상 레플리카가 지정된 토픽이 있지만 그 속도는 가져오지 않았습니다. 재할당에 쓰는 목록이 아니라면 제거하세요.',
 } as const;

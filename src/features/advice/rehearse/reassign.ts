@@ -267,14 +267,14 @@ function judgePlan(
 ): Judgement {
   if (wrongLogDirs.length === 0) return judge(isHarmful, faults, unknowns);
   const problem: Phrase = [
-    'The move starts. Only the log directory is wrong, so the tool fails for: {0}',
+    'The reassignment starts. Only the log directory is wrong, so the tool fails for: {0}',
     wrongLogDirs.join(', '),
   ];
   if (!knowledge || knowledge.facts.logDirs === 'read') return judge(isHarmful, [problem, ...faults], unknowns);
   const text: Phrase = [
     '{0}. {1}',
     problem,
-    ['The copy has its own directories, so the real broker may have this one.'],
+    ['The imported cluster has its own directories, so the real broker may have this one.'],
   ];
   return judge(isHarmful, faults, [
     { fact: 'logDirs', text, commands: commandsThatPrint('logDirs') },
@@ -323,7 +323,7 @@ function refusalOf(
     '{0}. {1}',
     ['{0}. {1}', refusal, ['kafka-topics does not show a broker without replicas']],
     [
-      'If broker {0} exists, add the output of {1} to a new copy, or add a broker to this copy: {2}',
+      'If broker {0} exists, import the cluster again with the output of {1}, or add a broker here: {2}',
       unknownId,
       'kafka-log-dirs --describe',
       'kafka-lab broker add',

@@ -70,7 +70,9 @@ function durationOrHint({ brokers: [busiest], throttle, copyRate, durationMs, wa
   // `busiest` is undefined if no broker has data to copy. The real partitions may still have data.
   // `kafka-lab init --like` knows their sizes only if it gets the output of kafka-log-dirs.
   if (!busiest)
-    return ['If the real partitions have data, copy the cluster again and add the output of kafka-log-dirs --describe'];
+    return [
+      'If the real partitions have data, import the cluster again and add the output of kafka-log-dirs --describe',
+    ];
   const rate = copyRate ?? throttle;
   if (rate === null) return ['Add --throttle BYTES_PER_SECOND to see how long it takes'];
   if (wait)

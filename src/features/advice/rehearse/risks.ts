@@ -124,7 +124,7 @@ export function reassignmentRisks(view: ClusterView): readonly Phrase[] {
 export function onlyCopyText(ids: readonly number[], names: readonly string[]): Phrase {
   const sentence =
     ids.length === 1
-      ? 'Broker {0} has the only copy in sync of {1}. Records can be lost with its disk.'
-      : 'Brokers {0} have the only copies in sync of {1}. Records can be lost with their disks.';
+      ? 'Broker {0} has the only in-sync replica of {1}. Records can be lost with its disk.'
+      : 'Brokers {0} have the only in-sync replicas of {1}. Records can be lost with their disks.';
   return [sentence, ids.join(', '), firstNames(names, maxNamedPartitions)];
 }

@@ -92,7 +92,7 @@ export function unknownsOf(knowledge: Knowledge | undefined, moreFacts: readonly
     unknowns.push({
       fact: 'laggingBrokers',
       text: [
-        'The copy does not know why these brokers are out of sync, or whether they catch up: {0}',
+        'It is unknown why these brokers are out of sync, and whether they catch up: {0}',
         knowledge.laggingBrokers.join(', '),
       ],
       commands: ['kafka-topics --describe'],
@@ -136,7 +136,7 @@ export function quorumLagUnknowns(view: ClusterView, rehearsedIds: readonly numb
 export function absentBrokerUnknowns(ids: readonly number[]): readonly Unknown[] {
   if (ids.length === 0) return [];
   const text: Phrase = [
-    'The copy does not know whether these brokers are down or only cut off: {0}. Bring them back first.',
+    'It is unknown whether these brokers are down or only cut off: {0}. Bring them back first.',
     ids.join(', '),
   ];
   return [{ fact: 'absentBrokers', text, commands: ['kafka-topics --describe'] }];
@@ -147,7 +147,7 @@ export function finishedMoveUnknowns(view: StoredCluster): readonly Unknown[] {
   const count = knowledgeOf(view)?.movingPartitions ?? 0;
   if (count === 0 || [...view.reassigningPartitions()].flat().length >= count) return [];
   const text: Phrase = [
-    'The real cluster was reassigning {0}. The copy does not know whether that has finished.',
+    'The real cluster was reassigning {0}. It is unknown whether that has finished.',
     countPhrase(count, 'partition'),
   ];
   return [{ fact: 'movingPartitions', text, commands: commandsThatPrint('reassignments') }];
@@ -156,7 +156,7 @@ export function finishedMoveUnknowns(view: StoredCluster): readonly Unknown[] {
 /** A rehearsal has no producers, so it cannot show whether they leave anything of a low throttle. */
 export const stallUnknown: Unknown = {
   fact: 'writeRate',
-  text: ['Writes to any topic can use up such a low throttle, and then the move never ends. Use a higher one'],
+  text: ['Writes to any topic can use up such a low throttle, and then the reassignment never ends. Use a higher one'],
   commands: [],
 };
 
@@ -171,7 +171,7 @@ export function judgementData({ verdict, risks, unknowns, unchecked = [] }: Judg
 }
 
 const oldMetadataText: Phrase = [
-  'Not checked: whether the broker that answered had old metadata. A copy of the running cluster checks this.',
+  'Not checked: whether the broker that answered had old metadata. An import from the running cluster checks this.',
 ];
 
 const scopeTexts: readonly Phrase[] = [
@@ -195,7 +195,10 @@ export function* verdictLines(judgement: Judgement, canvas: Canvas): Iterable<st
   for (const { text } of unknowns) yield* wrapText(`- ${translate(text)}`, canvas);
   const commands = new Set(unknowns.flatMap((unknown) => unknown.commands));
   if (commands.size > 0) {
-    yield* wrapText(translate(['Run these commands on the real cluster, and add their output to a new copy:']), canvas);
+    yield* wrapText(
+      translate(['Run these commands on the real cluster, and import it again with their output:']),
+      canvas,
+    );
     for (const command of commands) yield `  ${command}`;
   }
   if (risks.length + unknowns.length > 0) yield '';

@@ -82,7 +82,7 @@ export const clusterChecks: SubjectKind<undefined> = {
       label: () => ['the size of the replicas'],
       read: (view) => ((knowledgeOf(view)?.facts.logDirs ?? 'read') === 'read' ? 'known' : 'not known'),
       explainFailure: (view) =>
-        knowledgeOf(view) ? [['a copy gets the sizes from the output of kafka-log-dirs']] : [],
+        knowledgeOf(view) ? [['an imported cluster gets the sizes from the output of kafka-log-dirs']] : [],
     },
     migration: {
       kind: 'text',

@@ -13,9 +13,7 @@ export function hiddenCopyText(context: CliContext): Phrase | undefined {
   const ownFile = clusterFileIn(baseHome());
   if (context.path === ownFile || !pathExists(ownFile) || knowledgeOf(context.open().view)) return undefined;
   if (!context.withCluster(ownFile, ({ view }) => knowledgeOf(view))) return undefined;
-  const text: Phrase = [
-    'This result is about the cluster of a lab or a link, and not about your copy of a real cluster.',
-  ];
+  const text: Phrase = ['This result is about the cluster of a lab or a link, and not about your imported cluster.'];
   const isInLab = currentActivity().labId !== undefined;
   return isInLab ? ['{0} {1}', text, ['Back to your own cluster: kafka-lab lab quit']] : text;
 }

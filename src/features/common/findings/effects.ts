@@ -68,7 +68,9 @@ function creationEffects(view: StoredCluster, topic: string): readonly Effect[] 
 function moveEffects(view: StoredCluster, partition: Partition): readonly Effect[] {
   const name = partitionText(partition);
   const reasons = reassignmentOf(partition) && joinPhrases(moveObstacles(view, partition));
-  return reasons ? [{ kind: 'waiting-move', names: [name], text: ['The move of {0} waits: {1}.', name, reasons] }] : [];
+  return reasons
+    ? [{ kind: 'waiting-move', names: [name], text: ['The reassignment of {0} waits: {1}.', name, reasons] }]
+    : [];
 }
 
 /** Whether an effect is one of `metadataOutage`. */

@@ -65,7 +65,7 @@ export class ConnectionError extends PhraseError {
 
 /** Advice for a user whose cluster cannot be read directly. */
 export const savedOutputAdvice: Message = [
-  "Save the output of Kafka's own tools and copy that: kafka-lab init --like topics.txt",
+  "Save the output of Kafka's own tools and import that: kafka-lab init --like topics.txt",
 ];
 
 /**

@@ -103,7 +103,7 @@ export function readCluster(session: ClusterSession): { readonly link: ClusterLi
 }
 
 function recordedStretches({ view, store }: ClusterSession): readonly LinkStep[] {
-  if (knowledgeOf(view)) throw new NoLinkPossible(['it is a copy of a real cluster, which no commands have made']);
+  if (knowledgeOf(view)) throw new NoLinkPossible(['it is an imported cluster, which no commands have made']);
   const meta = view.meta(stretchesMetaName);
   if (meta === tooManyStretches) throw tooLarge();
   if (meta === stretchesLostInFreshStart)

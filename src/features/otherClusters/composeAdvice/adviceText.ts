@@ -37,7 +37,7 @@ export function remarkTexts(advice: ComposeAdvice): readonly Phrase[] {
 export function* repairLines({ file, edits }: ComposeAdvice, translate: Translator): Iterable<string> {
   if (edits.length === 0) return;
   for (const [at, edit] of edits.entries()) {
-    if (at === 0 || edit.file !== edits[at - 1]!.file) yield translate(['To repair {0}:', edit.file ?? file]);
+    if (at === 0 || edit.file !== edits[at - 1]!.file) yield translate(['To fix {0}:', edit.file ?? file]);
     yield `  ${translate(editText(edit))}`;
   }
   if (edits.some(({ value }) => value.includes(computerName)))

@@ -60,7 +60,7 @@ function addressesIn(sources: readonly string[]): readonly (Address | undefined)
 }
 
 const noTopics: Message = [
-  'A copy needs the topics with their partitions. Add a file with the output of: kafka-topics --describe',
+  'An import needs the topics with their partitions. Add a file with the output of: kafka-topics --describe',
 ];
 
 /** A message about the first partition that exists but has no line in the text. */

@@ -27,12 +27,12 @@ export function* reportOf(
     countPhrase(partitions, 'partition'),
     countPhrase(groups.size, 'group'),
   ];
-  yield ['It is a copy with {0}, {1} and {2}', ...sizes];
+  yield ['Imported: {0}, {1} and {2}', ...sizes];
   // `apiVersions` is set only if the copy was read from a running cluster, and not from files. A distance of 0
   // means that the original and the profile have the same API versions.
   if (apiVersions && apiVersionDistance(apiVersions, profile.id) > 0)
     yield [
-      'The original runs another release. The copy follows the rules of {0} (--profile selects others)',
+      'The real cluster runs another release. This one follows the rules of {0} (--profile selects others)',
       profile.id,
     ];
   const seenDead = deadIds.filter((id) => apiVersions !== undefined || cluster.deadVoters.has(id));
@@ -87,6 +87,6 @@ function gapText({ part, reason, names }: Gap): Phrase {
   const all: Phrase =
     names.size > maxListed ? ['{0}, {1}', nameList, ['... {0} more', names.size - maxListed]] : nameList;
   return names.size === 0
-    ? ['Not copied: {0}. Reason: {1}', [part], reason]
-    : ['Not copied: {0} ({1}). Reason: {2}', [part], all, reason];
+    ? ['Not imported: {0}. Reason: {1}', [part], reason]
+    : ['Not imported: {0} ({1}). Reason: {2}', [part], all, reason];
 }

@@ -109,7 +109,7 @@ test('a move that ZooKeeper has forgotten gets its reason and a fix', async () =
   plan('t', { replicas: [2] });
   await run('broker stop 3', move, elect(), 'clock advance 10m');
   const line = 'Reassignment of partition t-0 is still in progress.';
-  expect(await run(`explain --line "${line}"`)).toContain('The controller does not look at the move again');
+  expect(await run(`explain --line "${line}"`)).toContain('The controller does not look at the reassignment again');
   expect((await data('explain t-0')).reassignment.recovery).toEqual({
     endsAtMs: null,
     repair: [['zookeeper-shell', 'localhost:2181', 'delete', '/controller']],

@@ -11,7 +11,7 @@ test('a terminal names the conditions of "safe", and the only copy', async () =>
   expect(await hintsOf('lose 3')).toContain('only for producers with acks=all');
   expect(await hintsOf('restart')).toContain('wait for the full ISR after each broker');
   await succeed(`${create} single --replica-assignment 3,1`);
-  expect(await hintsOf('lose 3')).toContain('Broker 3 has the only copy in sync of single-0.');
+  expect(await hintsOf('lose 3')).toContain('Broker 3 has the only in-sync replica of single-0.');
   expect(await hintsOf('restart')).toBe('');
   expect((await succeed('kafka-lab rehearse lose 3 --no-require-safe', { isTerminal: false })).err).toBe('');
 });

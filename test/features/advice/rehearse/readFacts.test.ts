@@ -79,7 +79,7 @@ describe('a setting that the copy lacks', () => {
     ],
   ])('makes the verdict unknown, and is named: %s', async (name, edit) => {
     const { report, rehearse, cluster } = await copyOf(edit(await savedText()), '--profile 4.3-kraft');
-    const sentence = `The copy lacks settings that may change a result: ${name}\n`;
+    const sentence = `The imported cluster lacks settings that may change a result: ${name}\n`;
     expect(report).toContain(sentence);
     expect(await rehearse('lose 1')).toContain(`Verdict: unknown\n- ${sentence}`);
     expect(await cluster.outputOf('kafka-lab tolerance a --require 0', { exitCode: 1 })).toContain(name);

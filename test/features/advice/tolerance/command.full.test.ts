@@ -102,7 +102,7 @@ describe('--require passes only on what is known', () => {
     writeFileSync(path, await console.ok(`kafka-topics ${server} --describe`));
     await console.ok(`kafka-lab init --force --like ${path}`);
     const { out } = await console.expectExit(1, 'kafka-lab tolerance --require 1');
-    expect(out).toMatch(/the full list of topics.*The copy assumes the ELR/s);
+    expect(out).toMatch(/the full list of topics.*kafka-lab assumes the ELR/s);
   });
 });
 

@@ -213,7 +213,7 @@ describe('share', () => {
       changeFile(user, "UPDATE step SET data = replace(data, 'orders', 'o')"),
     'real clients have changed it': (user) =>
       changeFile(user, `UPDATE step SET data = '{"words":["kafka-lab","serve"]}'`),
-    'it is a copy of a real cluster': async (user) => {
+    'it is an imported cluster': async (user) => {
       user.write('topics.txt', await user.ok(`kafka-topics ${server} --describe`));
       await user.ok('kafka-lab init --force --like topics.txt');
     },

@@ -255,7 +255,7 @@ test.each(Object.entries(mistakes))('the advice repairs %s', async (_, [services
   const { out: status } = await run('kafka-lab status');
   const [, line] = new RegExp(`^compose.yml:(\\d+): .*${words}`, 'm').exec(status) ?? [];
   expect(text.split('\n')[Number(line) - 1], status).toContain(lineText);
-  const repair = /^To repair.*\n(?: {2}.*\n)+/m.exec(status)?.[0];
+  const repair = /^To fix.*\n(?: {2}.*\n)+/m.exec(status)?.[0];
   expect(repair, status).toBeDefined();
   expect((await run('kafka-lab explain')).out).toContain(repair);
 

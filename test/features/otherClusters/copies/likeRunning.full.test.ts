@@ -103,7 +103,7 @@ test.each([
   const { port, stop } = await serve();
   const initOutput = runOn('copy', `kafka-lab init --seed 3 --clock script --like localhost:${port}`);
   expect(initOutput).toContain('These brokers are dead, as in the original: 5\n');
-  expect(initOutput).not.toMatch(/Not copied|another release/);
+  expect(initOutput).not.toMatch(/Not imported|another release/);
   const requests = [...(await stop()).matchAll(/ kafka-lab (\w+) v\d/g)].map(([, name]) => name!);
   expect(new Set(requests.filter((name) => !/^(?:Describe|List)/.test(name)))).toEqual(
     new Set(['ApiVersions', 'Metadata', 'OffsetFetch']),
@@ -149,7 +149,7 @@ test.each(Object.values(profiles))('$id is recognized by its API versions, also 
   expect(likelyProfile(cluster)).toBe(id);
   const produceApiKey = 0;
   offered.set(produceApiKey, offered.get(produceApiKey)! - 1);
-  expect(report(cluster)).toContain(`The original runs another release. The copy follows the rules of ${id} `);
+  expect(report(cluster)).toContain(`The real cluster runs another release. This one follows the rules of ${id} `);
 });
 
 test('missing permissions are named, and the rest is read', async () => {
@@ -165,9 +165,9 @@ test('missing permissions are named, and the rest is read', async () => {
   await readBroker(broker, cluster, 1, [{ topic: 'orders', partition: 0 }]);
   expect(cluster.offsets.latest.get('orders-0')).toBe(7);
   expect(report(cluster).split('\n').slice(1)).toEqual([
-    'Not copied: log sizes of brokers (1). Reason: the user lacks the permission --operation Describe --cluster',
-    'Not copied: offsets of groups (billing). Reason: the user lacks the permission --operation Describe --group',
-    'Not copied: settings of brokers (1). Reason: the user lacks the permission --operation DescribeConfigs --cluster',
+    'Not imported: log sizes of brokers (1). Reason: the user lacks the permission --operation Describe --cluster',
+    'Not imported: offsets of groups (billing). Reason: the user lacks the permission --operation Describe --group',
+    'Not imported: settings of brokers (1). Reason: the user lacks the permission --operation DescribeConfigs --cluster',
   ]);
 });
 
@@ -269,7 +269,7 @@ describe('client.properties', () => {
       readRunningCluster([{ ...proxy, host }], save('client.properties', 'security.protocol=SSL', ...lines));
     // The broker advertises its own port, which has no TLS.
     for (const lines of Object.values(stores))
-      expect(report(await read(lines))).toMatch(/1 topic, .*\nNot copied: .* of brokers \(1\).*security\.protocol/);
+      expect(report(await read(lines))).toMatch(/1 topic, .*\nNot imported: .* of brokers \(1\).*security\.protocol/);
     const good = stores.PKCS12!;
     await expect(read([])).rejects.toThrow('ssl.truststore.location');
     await expect(read(good.filter((line) => line.includes('truststore')))).rejects.toThrow('ssl.keystore.location');
@@ -310,7 +310,7 @@ describe('client.properties', () => {
         forward(client, port);
       }),
     );
-    await expect(readRunningCluster([proxy], save('c', 'retries=0'))).rejects.toThrow('cannot be copied');
+    await expect(readRunningCluster([proxy], save('c', 'retries=0'))).rejects.toThrow('cannot be imported');
     dropped.clear();
     const cluster = await readRunningCluster([proxy], undefined);
     expect([cluster.topicConfigs.size, cluster.gaps.size, cluster.hasVoterStates]).toEqual([1, 0, true]);
@@ -343,7 +343,7 @@ describe('client.properties', () => {
     const file = save('c', 'security.protocol=SASL_PLAINTEXT', 'sasl.mechanism=PLAIN', jaas, 'request.timeout.ms=500');
     const { stderr } = await sandbox.start(`kafka-lab init --like localhost:${broker.port} --command-config ${file}`)
       .answer;
-    expect(stderr).toMatch(/^\S+ cannot be copied: no answer to ApiVersions/);
+    expect(stderr).toMatch(/^\S+ cannot be imported: no answer to ApiVersions/);
     expect(handshakes).toBe(1);
   });
 

@@ -129,7 +129,7 @@ describe('the steps of a command', () => {
       'kafka-lab broker stop 3',
       'kafka-lab produce orders two --acks all',
     );
-    expect(notes()).toEqual(['Acknowledged, but with only one copy: 1 record on broker 2.']);
+    expect(notes()).toEqual(['Acknowledged, but on only one replica: 1 record on broker 2.']);
     const shown = await played(
       'kafka-lab broker stop 2',
       'kafka-lab broker start 3',
@@ -141,7 +141,7 @@ describe('the steps of a command', () => {
     expect(caption(shown[2]!)).toContain('at offset 1, where it differs from the leader\'s. It removes "two"');
     expect(shown.map(({ truncations }) => truncations.map(({ from }) => from))).toEqual([[], [], [1], [1]]);
     expect(notes()).toEqual([
-      'Acknowledged (acks=all), but missing on the leader. Cause: unclean election of broker 3, which had no copy.',
+      'Acknowledged (acks=all), but missing on the leader. Cause: unclean election of broker 3, which did not have the record.',
     ]);
     // A saved film has only frames.
     const story = readStory();
@@ -234,7 +234,7 @@ describe('the replay of new frames', () => {
       'kafka-lab broker kill 2',
     );
     expect(await outcomeOf('kafka-lab clock advance 10s')).toBeUndefined();
-    expect(notes()[0]).toContain('Cause: broker 3 became the leader without a copy.');
+    expect(notes()[0]).toContain('Cause: broker 3 became the leader without the record.');
   });
 
   test('says why a started broker does not lead', async () => {

@@ -13,7 +13,7 @@ const returnsLeaders = judgedBy('preferred leaders return as predicted');
 const hasOutcome = judgedBy('property/mixed');
 
 export const forecastJudges: Judges = {
-  'On a copy, a replica was still copying at {0}. The trial has not looked further.': judgedBy(
+  'In a dry run, a replica was still catching up at {0}. The dry run ended there.': judgedBy(
     'a symptom ends or lasts as predicted',
     time,
   ),
@@ -30,7 +30,7 @@ export const forecastJudges: Judges = {
   'the replicas are in sync again': endsSymptom,
   'the reassignment ends': endsSymptom,
   'the problem ends': endsSymptom,
-  'On a copy, waiting has not made it the leader of {0}.': returnsLeaders,
+  'In a dry run, waiting has not made it the leader of {0}.': returnsLeaders,
   'The controller moves leaders back at its periodic check ({0}).': judgedBy(
     'preferred leaders return as predicted',
     textLike('[^)]+'),

@@ -137,7 +137,7 @@ export const partitionPageJudges: Judges = {
   ),
   'The controller may elect it, because of {0} ({1}).': uncleanSetting(true),
   'The controller does not elect it, because of {0} ({1}).': uncleanSetting(false),
-  'It is in sync, but a preferred election has failed on a copy of this cluster.': judge([], async ({ now }) => {
+  'It is in sync, but a preferred election has failed in a dry run.': judge([], async ({ now }) => {
     const election = '--election-type preferred --all-topic-partitions';
     // The tool may ask any broker.
     for (const { address } of now.brokers.filter(runs))
@@ -157,7 +157,7 @@ export const partitionPageJudges: Judges = {
     hasNoController,
   'The ISR cannot shrink while the leader reaches no active controller. These writes may time out.': hasNoController,
   'The ISR cannot grow while the leader reaches no active controller.': hasNoController,
-  'On a copy of this cluster, such a write was not confirmed in time.': judge([], (hearing) =>
+  'In a dry run, such a write was not confirmed in time.': judge([], (hearing) =>
     failsWrite(hearing.now, partitionOf(hearing)),
   ),
   'They fail when the ISR has fewer than {0}, because min.insync.replicas is {1}.': judge(

@@ -145,7 +145,7 @@ export const status: Output = {
       const moves = await runningMoves(now);
       return moves && moves.length === countLines(lines, /^A reassignment moves/) + count;
     }),
-    'The move of {0} waits: {1}.': judge([partitionName, restOfLine], async ({ now }, name, reason) => {
+    'The reassignment of {0} waits: {1}.': judge([partitionName, restOfLine], async ({ now }, name, reason) => {
       const { replicas, isr } = now.partition(name);
       if (/throttle|copying|catching up/.test(reason)) return replicas.some((id) => !isr.includes(id));
       return isDisturbed(now, aWhileMs)

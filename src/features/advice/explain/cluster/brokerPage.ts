@@ -80,7 +80,7 @@ export async function explainBroker(
       return printEnvelope(context.print, 'explain', { ...answer, ...compose, ...(notes.length > 0 && { notes }) });
     }
     if (knowledgeOf(view))
-      printer.printText(['This is a copy. Its addresses and links are not those of the real cluster.']);
+      printer.printText(['This cluster is imported. Its addresses and links are not those of the real one.']);
     printer.printHeading(placeText(view, broker));
     printer.printText(`listeners=${bound.map(endpointText).join()}`, indent);
     printer.printText(`advertised.listeners=${advertised.map(endpointText).join()}`, indent);

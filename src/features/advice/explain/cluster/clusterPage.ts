@@ -102,7 +102,9 @@ function printHistory(printer: ExplainPrinter, last: LastCommand): void {
   printer.printHeading(['The last command that changed something:']);
   printer.printCommands([command]);
   if (events.length === 0 && isPartOfCopying({ kind: 'command', words })) {
-    printer.printText(['This is a copy of a real cluster, without its records, its history and its epochs.']);
+    printer.printText([
+      'This is an imported cluster, without the records, the history and the epochs of the real one.',
+    ]);
     printer.printText(['Explain the present state: {0}', 'kafka-lab status']);
     return;
   }

@@ -145,7 +145,7 @@ export function printDisplacedLeaders(
   printer.beginBlock();
   if (endsAtMs) printer.beginBlock(['Without a fix: it leads again in {0}', durationPhrase(endsAtMs - nowMs)]);
   else if (lasting.length > 0)
-    printer.printText(['On a copy, waiting has not made it the leader of {0}.', nameList(lasting)]);
+    printer.printText(['In a dry run, waiting has not made it the leader of {0}.', nameList(lasting)]);
   if (lookedUntilMs) printer.printText(horizonText(lookedUntilMs));
   printer.beginBlock();
   if (election) {
@@ -155,5 +155,5 @@ export function printDisplacedLeaders(
     );
     printer.printCommands(commandLines(election), blockIndent);
   } else if (endsAtMs !== undefined && notInSync.length < partitions.length)
-    printer.printText(['It is in sync, but a preferred election has failed on a copy of this cluster.']);
+    printer.printText(['It is in sync, but a preferred election has failed in a dry run.']);
 }

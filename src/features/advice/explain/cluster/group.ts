@@ -83,7 +83,10 @@ export async function explainGroup(
   }
   printer.printHeading(['Group {0}', id]);
   if (knowledgeOf(context.open().view))
-    printer.printText(['This is a copy. It has no members of the real group, and its offsets may be incomplete.'], 2);
+    printer.printText(
+      ['This cluster is imported. It has no members of the real group, and its offsets may be incomplete.'],
+      2,
+    );
   for (const line of group ? linesOf(group, partitionExplanation) : []) printer.printText(line, /* indent */ 2);
   for (const sentence of losses) printer.printText(sentence, /* indent */ 2);
   const isWhole = options.all === true;

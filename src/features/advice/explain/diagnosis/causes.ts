@@ -119,5 +119,5 @@ export function copiedOutsideIsr(
   if (!knowledgeOf(view)) return undefined;
   const { explanations } = causes ?? causesOf(view, partition, english);
   const fact = explanations.find(({ outOfSyncId }) => outOfSyncId === id);
-  return fact?.chain.length === 0 ? ['broker {0} was outside the ISR when the cluster was copied', id] : undefined;
+  return fact?.chain.length === 0 ? ['broker {0} was outside the ISR when the cluster was imported', id] : undefined;
 }

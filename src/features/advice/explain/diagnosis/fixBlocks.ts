@@ -104,7 +104,7 @@ function resultOf({ text, newLeader, waitMs = 0 }: Repair, { kind }: Diagnosis):
 
 function* costTexts(repair: Repair, diagnosis: Diagnosis): Iterable<Phrase> {
   const { newLeader, price, outcome } = repair;
-  if (newLeader?.mayLoseRealRecords) yield ['The copy cannot know how many acknowledged records it loses.'];
+  if (newLeader?.mayLoseRealRecords) yield ['An imported cluster cannot know how many acknowledged records it loses.'];
   else if (newLeader?.isInCopy) yield ['That broker has all committed records, unless its disk has lost some.'];
   if (newLeader?.lostCount && namedLoss(repair) === undefined) yield lossText(newLeader, topicOf(diagnosis));
   if (newLeader && price?.lostRecords) yield ['Other partitions lose {0}.', countPhrase(price.lostRecords, 'record')];

@@ -31,6 +31,6 @@ export function horizonOf(
 }
 
 export const horizonText = (lookedUntilMs: number): Phrase => [
-  'On a copy, a replica was still copying at {0}. The trial has not looked further.',
+  'In a dry run, a replica was still catching up at {0}. The dry run ended there.',
   timeText(lookedUntilMs),
 ];

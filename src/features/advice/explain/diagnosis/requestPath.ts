@@ -58,7 +58,7 @@ export function obstaclesOf(view: StoredCluster, symptom: Symptom, suspects: rea
 const withoutController = {
   majority: 'the quorum has no majority, so no leader or ISR can change',
   zooKeeper: 'without ZooKeeper, no leader or ISR can change',
-  unknown: 'the copy has no active controller. It is unknown whether the real cluster has one',
+  unknown: 'the imported cluster has no active controller. It is unknown whether the real one has',
   other: 'no controller is active, so no leader or ISR can change',
 } as const;
 

@@ -241,7 +241,7 @@ function* partitionSuspects(view: StoredCluster, partition: Partition, kind: Sym
     yield {
       kind: 'forgotten-move',
       nodes: [],
-      text: ['the controller does not look at the move again'],
+      text: ['the controller does not look at the reassignment again'],
       commands,
     };
   }

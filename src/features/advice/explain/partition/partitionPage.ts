@@ -83,7 +83,7 @@ function printDetails(printer: ExplainPrinter, answer: PartitionAnswer): void {
     printer.printHeading(['{0}:', fact]);
     for (const event of causingEvents) printer.printEvent(event);
     if (answer.copy && causingEvents.length === 0)
-      printer.printText(['This was so when the real cluster was copied. The copy does not know why.'], indent);
+      printer.printText(['This was so when the real cluster was imported. The reason is unknown.'], indent);
   }
   if (offline && leader === noLeader && answer.writes.outcome !== 'deleting') {
     printer.beginBlock(['Who can lead:']);
@@ -155,8 +155,8 @@ function* lastIsrLines({ partition, copy }: PartitionAnswer, { lastInIsr, mayLea
   if (lastInIsr.length === 0 && !copy) return yield ['It has never had a leader, so it has no records.'];
   yield lastInIsr.length > 0
     ? ['Last in the ISR: {0}.', brokersPhrase(lastInIsr)]
-    : ['The copy does not know which broker was last in the ISR.'];
-  if (copy) yield ['The copy does not know which records the real disks have.'];
+    : ['An imported cluster does not know which broker was last in the ISR.'];
+  if (copy) yield ['An imported cluster does not know which records the real disks have.'];
   else if (mayLead.length === 0) yield ['No disk has all committed records, so every leader lacks some.'];
   else if (mayLead.length === partition.replicas.length) yield ['Every replica has all committed records.'];
   else yield ['Only {0} can lead without losing committed records.', brokersPhrase(mayLead)];
@@ -177,8 +177,7 @@ function* writesLines(answer: PartitionAnswer): Iterable<Phrase> {
     if (waitFor.some((id) => !isr.includes(id)))
       yield ['That is the ISR which the leader knows. It has not learned of the smaller one.'];
     const required = countPhrase(Math.min(minIsr, replicas.length), 'broker');
-    if (writes.canChangeIsr && outcome === 'times-out')
-      yield ['On a copy of this cluster, such a write was not confirmed in time.'];
+    if (writes.canChangeIsr && outcome === 'times-out') yield ['In a dry run, such a write was not confirmed in time.'];
     else if (outcome === 'times-out')
       yield ['The ISR cannot shrink while the leader reaches no active controller. Until then these writes time out.'];
     else if (outcome === 'may-time-out')
@@ -212,7 +211,8 @@ function* writesLines(answer: PartitionAnswer): Iterable<Phrase> {
 
 function configSourceText(isSetForTopic: boolean, { copy }: PartitionAnswer, fact: FactKind): Phrase {
   // A copy stores a value that the topic inherits in the topic itself, if the brokers' settings are unknown.
-  if (copy) return [isSetForTopic || copy.facts[fact] === 'read' ? 'the value in this copy' : 'assumed, not read'];
+  if (copy)
+    return [isSetForTopic || copy.facts[fact] === 'read' ? 'the value in this imported cluster' : 'assumed, not read'];
   if (isSetForTopic) return ['set for the topic'];
   return [fact === 'uncleanElection' ? "the controller's value" : "the brokers' value"];
 }

@@ -41,7 +41,7 @@ function printPrice(printer: ExplainPrinter, { warning, restarts }: EditPrice): 
   printer.printText(warning);
   if (restarts) {
     printer.printText([
-      'To keep the records, change the settings in the present containers instead (tested on a copy):',
+      'To keep the records, change the settings in the present containers instead (tested in a dry run):',
     ]);
     printer.printCommands(restarts.map(shellText));
   } else

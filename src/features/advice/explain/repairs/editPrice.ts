@@ -31,8 +31,8 @@ export async function priceOfEdits(
   const { cause, lostTopics, damage, restarts } = plan;
   const warn = (loss: Phrase): Phrase => ['Warning: {0} {1}', loss, cause];
   const certain =
-    lostTopics.length > 0 ? warn(['The repair below deletes all topics: {0}.', nameList(lostTopics)]) : undefined;
-  if (!damage) return { warning: certain ?? warn(['The repair below can lose records.']), restarts: undefined };
+    lostTopics.length > 0 ? warn(['The fix below deletes all topics: {0}.', nameList(lostTopics)]) : undefined;
+  if (!damage) return { warning: certain ?? warn(['The fix below can lose records.']), restarts: undefined };
   return withTrials(context, async (runTrial) => {
     let warning = certain;
     if (!warning) {
@@ -41,8 +41,8 @@ export async function priceOfEdits(
       if (lost === 0) return undefined;
       warning = warn(
         lost
-          ? ['On a copy, the repair below loses {0}.', countPhrase(lost, 'record')]
-          : ['The repair below can lose records.'],
+          ? ['In a dry run, the fix below loses {0}.', countPhrase(lost, 'record')]
+          : ['The fix below can lose records.'],
       );
     }
     const after = restarts && (await runTrial(restarts, damageAtRest));

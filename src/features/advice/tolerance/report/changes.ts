@@ -127,7 +127,7 @@ function* lowerMinIsr({ blueprint, weak }: Weakness): Iterable<Change> {
       ({ settings, replicaCount }) => value < Math.min(settings.minInsyncReplicas, replicaCount),
     );
     yield* topicSetting(blueprint, higher, { minInsyncReplicas: value }, `min.insync.replicas=${value}`, [
-      ['a record can have fewer copies'],
+      ['a record can be on fewer replicas'],
     ]);
   }
 }

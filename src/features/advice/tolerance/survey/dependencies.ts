@@ -92,7 +92,7 @@ function groupOffsets(asked: AskedCluster): Dependency {
   const sets = reader.sets({ isAsked: name === undefined || name === offsetsTopic });
   if (reader.groups.length === 0) {
     const text: Phrase = isCopy
-      ? ['The copy lacks {0}, so commits are not counted.', offsetsTopic]
+      ? ['The imported cluster lacks {0}, so commits are not counted.', offsetsTopic]
       : ['Groups cannot work now, because {0} needs {1} running brokers.', offsetsTopic, replicas];
     return { name: offsetsTopic, sets, whyNotCounted: text, doubts: [{ text, affects: (_, goal) => goal === 'read' }] };
   }

@@ -69,10 +69,16 @@ function* doubtsAboutCopy(view: ClusterView, knowledge: Knowledge, isAboutAllTop
   for (const text of textsAbout(isAboutAllTopics ? [...decidingFacts, 'topics'] : decidingFacts)) yield { text };
   for (const { text } of settingUnknowns(view, { mayStop: () => true, mayLead: () => true })) yield { text };
   if (knowledge.facts.racks === 'missing')
-    yield { text: ['The copy lacks the racks of some brokers.'], affects: (kind) => isRackKind(kind), isQuiet: true };
+    yield {
+      text: ['The imported cluster lacks the racks of some brokers.'],
+      affects: (kind) => isRackKind(kind),
+      isQuiet: true,
+    };
   if (isElrEnabled(view) && !knowledge.hasReadFeatures)
     yield {
-      text: ['The copy assumes the ELR, which an upgraded cluster may lack. A copy of the running cluster reads it.'],
+      text: [
+        'kafka-lab assumes the ELR, which an upgraded cluster may lack. An import from the running cluster reads it.',
+      ],
     };
 }
 

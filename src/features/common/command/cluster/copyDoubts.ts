@@ -8,7 +8,7 @@ import { fewControllersText } from '../../../../sim/story/knowledgeText';
 
 /** What no verdict on a real cluster covers. */
 export const uncheckedOnCopyText: Phrase = [
-  'Not checked: load, network, hardware, logins, clients, changes since the copy.',
+  'Not checked: load, network, hardware, logins, clients, changes since the import.',
 ];
 
 export interface SettingUnknown {

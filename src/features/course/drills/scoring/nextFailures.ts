@@ -17,9 +17,11 @@ export function nextFailures({ score, scenario, outcome, best }: Result): readon
 /** What the failure of one broker does to a topic whose replicas are all in sync. */
 export function nextFailureOf({ readings }: Condition, topic: string): Phrase {
   const { replicas, minIsr } = replicationOf(readings, topic);
-  if (replicas === 1) return ['{0}: if a broker fails, its partitions go offline, and no other copy exists.', topic];
+  if (replicas === 1)
+    return ['{0}: if a broker fails, its partitions go offline, and they have no other replica.', topic];
   if (minIsr >= replicas) return ['{0}: if a broker fails, its partitions refuse writes with acks=all.', topic];
-  if (replicas === 2) return ['{0}: if a broker fails, writes go on, but a new record may have only one copy.', topic];
+  if (replicas === 2)
+    return ['{0}: if a broker fails, writes go on, but a new record may be on only one replica.', topic];
   return ['{0}: if a broker fails, writes go on, and {1} replicas stay in sync.', topic, replicas - 1];
 }
 

@@ -89,5 +89,5 @@ function adviceOnRefusal(printer: AdvicePrinter, topic: string): Phrase {
   const advice: Phrase = ['The step is done when {0} accepts writes again.', topic];
   // An operator has no `explain`.
   if (printer.attempt.lab.frontMatter.operator) return advice;
-  return ['{0} {1}', advice, ['Find a repair: {0}', explainCommand(topic)]];
+  return ['{0} {1}', advice, ['Find a fix: {0}', explainCommand(topic)]];
 }

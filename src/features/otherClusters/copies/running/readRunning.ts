@@ -50,7 +50,7 @@ export async function readRunningCluster(
     const first = await readFrom(given, askForMetadata);
     if (first instanceof ConnectionError || first.metadata.brokers.length === 0) {
       const reason: Message = first instanceof ConnectionError ? first.phrase : ['it lists no running broker'];
-      failures.push(['{0}:{1} cannot be copied: {2}', given.host, given.port, reason]);
+      failures.push(['{0}:{1} cannot be imported: {2}', given.host, given.port, reason]);
       continue;
     }
     // With ZooKeeper, only the controller is sure to have current metadata, and only it lists reassignments.

@@ -181,7 +181,7 @@ export function partitionNotes(partition: ScenePartition): readonly PartitionNot
     const holders = brokersPhrase([...new Set(single.flatMap(({ heldBy }) => heldBy))]);
     notes.push({
       level: 'warning',
-      text: ['Acknowledged, but with only one copy: {0} on {1}.', countPhrase(single.length, 'record'), holders],
+      text: ['Acknowledged, but on only one replica: {0} on {1}.', countPhrase(single.length, 'record'), holders],
     });
   }
   return notes;

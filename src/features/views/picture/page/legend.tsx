@@ -21,7 +21,7 @@ const entries: readonly Entry[] = [
     state: { 'data-fate': 'committed' },
     label: ['committed'],
     hint: [
-      'A committed record is below the high watermark, so consumers can read it. It may still have only one copy.',
+      'A committed record is below the high watermark, so consumers can read it. It may still be on only one replica.',
     ],
   },
   {

@@ -145,7 +145,7 @@ test('a broker without heartbeats that clients reach is not called silent', asyn
 test('a copy of a text with only dead brokers assumes the broker that has answered', async () => {
   const { init, run, write } = lab();
   write('saved.txt', 'Topic: t\tPartition: 0\tLeader: none\tReplicas: 2\tIsr: 2');
-  expect(await init('--like saved.txt')).toContain('The copy assumes a running broker 3');
+  expect(await init('--like saved.txt')).toContain('kafka-lab assumes a running broker 3');
   expect(await run('kafka-topics --bootstrap-server localhost:9093 --describe')).toContain('Leader: none');
 });
 

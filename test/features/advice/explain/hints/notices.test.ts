@@ -120,6 +120,6 @@ it('explain says what it does not know', async () => {
   write('saved.txt', '\tTopic: t\tPartition: 0\tLeader: none\tReplicas: 1,2,3\tIsr: 1');
   await succeed('kafka-lab init --seed 1 --like saved.txt');
   const { out } = await succeed('kafka-lab explain t-0 --all');
-  expect(out).toContain('The copy does not know which records the real disks have');
+  expect(out).toContain('An imported cluster does not know which records the real disks have');
   expect(out).not.toContain('No controller is active');
 });

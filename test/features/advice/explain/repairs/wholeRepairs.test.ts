@@ -99,7 +99,7 @@ test.each([
 ])('an edit of a compose file first says that it %s', async (loss, services) => {
   const lab = await composeLab(services);
   const page = await lab.ok('kafka-lab explain');
-  const warning = page.slice(page.indexOf('Warning:'), page.indexOf('To repair compose.yml'));
+  const warning = page.slice(page.indexOf('Warning:'), page.indexOf('To fix compose.yml'));
   expect(oneLine(warning)).toContain(loss);
   expect(oneLine(await lab.ok(`kafka-lab explain broker ${Object.keys(services).length}`))).toContain(loss);
   await lab.ok(
@@ -120,7 +120,7 @@ test('status warns before its edits', async () => {
   const onTerminal = async () => oneLine((await succeed('kafka-lab status', { shownColumns: 200 })).out);
   expect(await onTerminal()).not.toContain('Warning:');
   await succeed(create('pay', '--partitions 1'));
-  expect(await onTerminal()).toMatch(/Warning: docker compose up replaces \S+one\S+ and no volume.*To repair/);
+  expect(await onTerminal()).toMatch(/Warning: docker compose up replaces \S+one\S+ and no volume.*To fix/);
   expect((await succeed('kafka-lab status', { isTerminal: false })).out).toContain('Warning:');
   expect((await data('kafka-lab status')).compose.emptiedContainers).toHaveLength(1);
 });

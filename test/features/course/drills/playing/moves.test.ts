@@ -52,5 +52,9 @@ test('a wait has exactly one duration', () => {
 });
 
 test('the name of a refused command has none of its arguments', () => {
-  expect(commandOf(moveOf('kafka-lab broker --lang ko start secret').words)).toEqual(['kafka-lab', 'broker', 'start']);
+  expect(commandOf(moveOf('kafka-lab broker --lang ko start secret').words, readCall)).toEqual([
+    'kafka-lab',
+    'broker',
+    'start',
+  ]);
 });

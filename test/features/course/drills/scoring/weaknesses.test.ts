@@ -104,7 +104,7 @@ test.each([
 test.each([
   [1, 1, 'go offline'],
   [2, 2, 'refuse writes'],
-  [2, 1, 'only one copy'],
+  [2, 1, 'only one replica'],
   [3, 2, '2 replicas stay in sync'],
 ])('the next failure with %i replicas and min.insync.replicas=%i: %s', (replicas, value, text) => {
   expect(english(nextFailureOf(cluster({ replicas, [minIsr]: value }), 'orders'))).toContain(text);
