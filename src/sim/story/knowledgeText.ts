@@ -92,7 +92,7 @@ export function unreadFactText({ facts, mayHideTopics }: Knowledge, kind: FactKi
       : ['kafka-lab assumes that the text has all topics. Nothing in the text confirms this.'];
   if (kind === 'throttles')
     return [
-      'A topic lists throttled replicas, but no rate for them was imported. If no reassignment needs that list, remove it.',
+      'A topic lists throttled replicas, but no rate was imported. If no reassignment needs that list, remove it.',
     ];
   if (kind === 'controllerRoles')
     return ['The controllers are an assumption. If your brokers are controllers too, the quorum can be lost.'];

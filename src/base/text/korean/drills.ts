@@ -301,7 +301,7 @@ export const drillSentences = {
     '다음에 브로커를 재시작하면 레플리카가 이 속도로만 리더를 따라잡습니다.',
   'Fewer failed controllers are enough to end the majority, and then no partition gets a new leader.':
     '더 적은 수의 컨트롤러 장애로도 과반수가 깨지고, 그러면 새 리더를 선출할 수 없습니다.',
-  'If followers fail, the leader acknowledges records that fewer replicas have, and one more failure can lose them.':
+  'If followers fail, fewer replicas have an acknowledged record, and one more failure can lose it.':
     '팔로워가 죽으면 리더는 더 적은 레플리카에만 저장된 레코드에도 성공 응답을 보냅니다. 장애가 한 번 더 나면 그 레코드는 유실될 수 있습니다.',
   'If the last replica in sync fails, one that is behind becomes the leader, and records are lost.':
     'ISR의 마지막 레플리카가 죽으면 뒤처진 레플리카가 리더가 되고, 응답까지 받은 레코드가 유실됩니다.',

@@ -93,7 +93,7 @@ export const pageSentences = {
   'Acknowledged{0}, but missing on the leader.': '성공 응답을 받았지만{0} 리더에 없습니다.',
   'Acknowledged{0}, but missing on every possible leader.':
     '성공 응답을 받았지만{0} 리더가 될 수 있는 어느 레플리카에도 없습니다.',
-  '{0}, which did not have the record': '{0}(이 브로커에는 레코드가 없었음)',
+  '{0}, which lacked the record': '{0}(이 브로커에는 레코드가 없었음)',
   'broker {0} became the leader without the record': '이 레코드가 없는 브로커 {0}{이/가} 리더가 됨',
   '{0} Cause: {1}.': '{0} 원인: {1}.',
   '{0} Find the cause with kafka-lab ledger.': '{0} 원인은 kafka-lab ledger로 확인하세요.',

@@ -121,6 +121,6 @@ export const verdictSentences = {
   'free disk space was not checked': '디스크 여유 공간은 확인하지 않음',
   'Not checked: whether the broker that answered had old metadata. An import from the running cluster checks this.':
     '응답한 브로커의 메타데이터가 최신인지는 확인하지 않았습니다. 실행 중인 클러스터에서 직접 가져오면 확인합니다.',
-  'A topic lists throttled replicas, but no rate for them was imported. If no reassignment needs that list, remove it.':
+  'A topic lists throttled replicas, but no rate was imported. If no reassignment needs that list, remove it.':
     '스로틀 대상 레플리카가 지정된 토픽이 있지만 그 속도는 가져오지 않았습니다. 재할당에 쓰는 목록이 아니라면 제거하세요.',
 } as const;

@@ -182,7 +182,7 @@ function znodesOf(view: StoredCluster, hasTopic = (name: string) => !isInternalT
 function lossPhrase({ what }: LossEvent): Phrase {
   // A newcomer would take "clean" for "without loss".
   if (what[0]?.startsWith('clean election')) return ['broker {0} became the leader without the record', what[1]!];
-  return what[0]?.includes('election of') ? ['{0}, which did not have the record', what] : what;
+  return what[0]?.includes('election of') ? ['{0}, which lacked the record', what] : what;
 }
 
 /** Adds the records and markers of the topic `name` to the maps, whose keys are partitions such as "orders-0". */

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { powerShellQuote } from '../../../../src/base/text/powerShell';
-import { ownOptionHelp } from '../../../../src/cli/readOwnCall';
+import { ownOptionHelp } from '../../../../src/cli/readCall';
 import { withCommasRestored } from '../../../../src/features/common/commandsOnPath/powerShellLists';
 import { removeScripts, writeScripts } from '../../../../src/features/common/commandsOnPath/windowsScripts';
 import { toolOptionHelp } from '../../../../src/kafka/tools/readToolCall';

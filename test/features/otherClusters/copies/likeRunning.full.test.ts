@@ -167,7 +167,8 @@ test('missing permissions are named, and the rest is read', async () => {
   expect(report(cluster).split('\n').slice(1)).toEqual([
     'Not imported: log sizes of brokers (1). Reason: the user lacks the permission --operation Describe --cluster',
     'Not imported: offsets of groups (billing). Reason: the user lacks the permission --operation Describe --group',
-    'Not imported: settings of brokers (1). Reason: the user lacks the permission --operation DescribeConfigs --cluster',
+    'Not imported: settings of brokers (1). ' +
+      'Reason: the user lacks the permission --operation DescribeConfigs --cluster',
   ]);
 });
 

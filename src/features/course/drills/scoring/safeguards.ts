@@ -69,7 +69,7 @@ export const safeguards = {
     risk: 'Fewer failed controllers are enough to end the majority, and then no partition gets a new leader.',
   },
   'min.insync.replicas': {
-    risk: 'If followers fail, the leader acknowledges records that fewer replicas have, and one more failure can lose them.',
+    risk: 'If followers fail, fewer replicas have an acknowledged record, and one more failure can lose it.',
   },
   'unclean.leader.election.enable': {
     risk: 'If the last replica in sync fails, one that is behind becomes the leader, and records are lost.',

@@ -32,6 +32,6 @@ it('waits for a long catch-up, says so, and does not blame an idle throttle', as
 it('says how far it has looked if a throttled copy outlasts the trial', async () => {
   const say = await afterStart('0s', 1);
   const page = await say('explain t-0');
-  expect(page).toContain('The trial has not looked further.');
+  expect(page).toContain('The dry run ended there.');
   expect(page).not.toContain('does not end by itself');
 });

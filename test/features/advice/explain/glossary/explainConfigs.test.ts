@@ -98,11 +98,11 @@ const readDirectly: Readonly<Record<string, string>> = {
   'log.initial.task.delay.ms': 'sim/model/logConfig',
   // These are read from the history, as they were at the time of a write.
   'index.interval.bytes': 'sim/log/segmentFiles',
-  'log.index.interval.bytes': 'sim/model/logConfig',
+  'log.index.interval.bytes': 'base/profiles/configs/topicConfigs28',
   'flush.messages': 'sim/model/logConfig',
   'flush.ms': 'sim/model/logConfig',
-  'log.flush.interval.messages': 'sim/model/logConfig',
-  'log.flush.interval.ms': 'sim/model/logConfig',
+  'log.flush.interval.messages': 'base/profiles/configs/topicConfigs28',
+  'log.flush.interval.ms': 'base/profiles/configs/topicConfigs28',
   'log.flush.scheduler.interval.ms': 'sim/log/pageCaches',
 };
 /** Settings that are read only for clients, logs and listings of files that `commandsUsingConfigs` does not use. */
