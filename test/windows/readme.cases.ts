@@ -61,7 +61,10 @@ async function followReadme(type: (line: string) => Promise<Answer>): Promise<vo
   // The first line makes an empty folder in the words of the prompt. A case begins in one.
   for (const { line, output } of story.filter((each) => !each.line.startsWith('mkdir -p '))) {
     const { stdout, stderr, exitCode } = await type(line);
-    assert.deepEqual({ line, output: withoutEndSpaces(stdout + stderr), exitCode }, { line, output, exitCode: 0 });
+    assert.deepEqual(
+      { line, output: withoutTimes(withoutEndSpaces(stdout + stderr)), exitCode },
+      { line, output: withoutTimes(output), exitCode: 0 },
+    );
   }
   for (const line of laterLines) {
     const { stderr, exitCode } = await type(line);
@@ -73,6 +76,11 @@ async function followReadme(type: (line: string) => Promise<Answer>): Promise<vo
 function inPowerShell(computer: Computer, line: string): Promise<Answer> {
   const args = ['-NoProfile', '-ExecutionPolicy', 'RemoteSigned', '-Command', `${line}; exit $LASTEXITCODE`];
   return computer.startProgram('powershell.exe', args).answer;
+}
+
+/** Outside kafka-lab's shell, the clock is live. The README says that the times differ there. */
+function withoutTimes(text: string): string {
+  return text.replaceAll(/\d{4}-\d\d-\d\d [\d:,]{12} \S+|(?<=it ran )[^,]+(?=, cluster time)/g, 'TIME');
 }
 
 /** The README has no spaces at the end of a line. */
