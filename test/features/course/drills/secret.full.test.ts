@@ -78,14 +78,26 @@ test('each open command is tried', () => {
   expect([...openCommands.keys()].filter((command) => !isTried(command))).toEqual(withoutCluster);
 });
 
-test.each(drillNumbers)('no open command names the cause of drill %i', async (number) => {
+/** @param start begins the drill in an empty folder */
+async function leaksAfter(start: (folder: ReturnType<typeof terminalFolder>) => Promise<unknown>): Promise<string[]> {
   const leaks: string[] = [];
   for (const options of [onTerminal, onRequest]) {
-    const { run, succeed } = terminalFolder();
-    await succeed(`kafka-lab drill start ${number} --seed 5`);
-    for (const line of [...toolCommands, ...ownCommands]) {
-      leaks.push(...leaksIn(line, await run(line, options)));
-    }
+    const folder = terminalFolder();
+    await start(folder);
+    for (const line of [...toolCommands, ...ownCommands]) leaks.push(...leaksIn(line, await folder.run(line, options)));
   }
+  return leaks;
+}
+
+test.each(drillNumbers)('no open command names the cause of drill %i', async (number) => {
+  expect(await leaksAfter(({ succeed }) => succeed(`kafka-lab drill start ${number} --seed 5`))).toEqual([]);
+});
+
+test('no open command names the slow follower of a drill in an exam', async () => {
+  const leaks = await leaksAfter(async ({ write, succeed }) => {
+    write('exam.yaml', 'id: own', 'title: An exam', 'seed: 5', 'tasks:', '  - drill: 1');
+    await succeed('kafka-lab exam start exam.yaml');
+    await succeed('kafka-lab drill apps');
+  });
   expect(leaks).toEqual([]);
 });
