@@ -76,8 +76,8 @@ export class BorrowedFolder {
   }
 
   /**
-   * Prepares the copy for programs, which cannot call `fetch`. It copies the folder itself, and what a script names in
-   * the folders above. All other entries become links.
+   * Prepares the copy for programs, which cannot call `fetch`. It copies the folder itself, what a script names in the
+   * folders above, and each folder that the script reaches with `..`. All other entries become links.
    */
   fetchForPrograms(script: string): void {
     const { files, paths } = this.host;
@@ -110,6 +110,8 @@ export class BorrowedFolder {
           this.namesIn(folder).filter((name) => hasName(scanned, name)),
         );
     }
+    // A pattern or a variable can stand for any entry there. These come last, because they may use up the limits.
+    for (const [folder] of above.slice(0, levelsUpIn(scripts))) copy(folder, this.namesIn(folder));
     this.linkTheRest();
   }
 
@@ -153,6 +155,12 @@ export class BorrowedFolder {
     });
     return path;
   }
+}
+
+/** The number of `..` in the longest path of a script that leads upwards. `{1..3}` and `...` are no paths. */
+function levelsUpIn(script: string): number {
+  const paths = script.match(/(?<![\w.])\.\.(?:\/\.\.)*(?![\w.])/g) ?? [];
+  return paths.reduce((most, path) => Math.max(most, path.split('/').length), 0);
 }
 
 /** Whether a text has a file's name, and not only a longer one that contains it. */

@@ -42,6 +42,15 @@ test('in bash, a script changes only its copies, and gets the options of the tes
   expect(await project.test('labs --profile 4.3-kraft')).toMatchObject([{ passed: false }]);
 });
 
+test.each(['rm ../*/*.csv', 'cd ..; for file in */*.csv; do echo changed > "$file"; done', 'rm -rf ../../*/oth*/*'])(
+  'in bash, a script changes only its copies of files that it does not name: %s',
+  async (line) => {
+    const project = new Project({ 'p/labs/a.sh': `${needsBash}; set -e; ${line}`, 'p/other/b.csv': 'b\n' });
+    expect(await project.test('p/labs/a.sh')).toMatchObject([{ passed: true, shell: 'bash' }]);
+    expect(project.read('p/other/b.csv')).toBe('b\n');
+  },
+);
+
 test('in bash, a script that never ends fails, and a job that it leaves behind does not', async () => {
   const project = new Project({
     'a.sh': `${needsBash}; tail -f /dev/null`,
