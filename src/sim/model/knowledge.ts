@@ -79,12 +79,18 @@ export interface Knowledge {
   /** A broker may be older than 3.7, and then refuses writes to a partition with fewer replicas than its minimum. */
   readonly mayLackMinIsrCap?: true;
   readonly movingPartitions: number;
-  /** An earlier release made the copy, and did not store what it read. */
+  /** An earlier release made the copy. It did not look for all doubts that this one knows. */
   readonly isFromEarlierRelease?: true;
 }
 
-/** The name under which `StoredCluster.meta` has the Knowledge as JSON. */
+/** The name under which `StoredCluster.meta` has the `storedKnowledge`. */
 export const knowledgeMetaName = 'knowledge';
+
+/** Raise it if `Knowledge` gets a new kind of doubt. In an older copy, the missing field would read as "no doubt". */
+const knowledgeFormat = 2;
+
+export const storedKnowledge = (knowledge: Knowledge): string =>
+  JSON.stringify({ format: knowledgeFormat, ...knowledge });
 
 const nothingKnown: Knowledge = {
   facts: Object.fromEntries(factKinds.map((kind) => [kind, 'assumed'])),
@@ -97,7 +103,10 @@ const nothingKnown: Knowledge = {
 /** What a copy knows about its original; undefined if the cluster is not a copy. */
 export function knowledgeOf(view: Pick<StoredCluster, 'meta'>): Knowledge | undefined {
   const stored = view.meta(knowledgeMetaName);
-  if (stored !== undefined) return JSON.parse(stored) as Knowledge;
+  if (stored !== undefined) {
+    const { format, ...knowledge } = JSON.parse(stored) as Knowledge & { readonly format?: number };
+    return format === knowledgeFormat ? knowledge : { ...knowledge, isFromEarlierRelease: true };
+  }
   const { words = [] } = JSON.parse(view.meta('made') ?? '{}') as { readonly words?: readonly string[] };
   return isCopyCommand(words) ? nothingKnown : undefined;
 }

@@ -29,9 +29,9 @@ export function commandsThatPrint(kind: FactKind): readonly string[] {
   return descriptions[kind].commands ?? [];
 }
 
-/** The sentence for a copy that does not know which facts it has. */
+/** The sentence for a copy that an earlier release has made. */
 export const earlierReleaseText: Phrase = [
-  'An earlier kafka-lab imported this cluster, and did not store which facts it read. Import it again.',
+  'An earlier kafka-lab imported this cluster, and read fewer facts than a verdict needs. Import it again.',
 ];
 
 export function droppedSettingsText(names: readonly string[]): Phrase {

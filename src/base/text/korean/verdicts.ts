@@ -22,8 +22,8 @@ export const verdictSentences = {
   'log directories and sizes': '로그 디렉터리와 크기',
   'end offsets': '끝 오프셋',
   'consumer groups': '컨슈머 그룹',
-  'An earlier kafka-lab imported this cluster, and did not store which facts it read. Import it again.':
-    '이전 버전의 kafka-lab으로 가져온 클러스터라 어떤 정보를 읽었는지 알 수 없습니다. 다시 가져오세요.',
+  'An earlier kafka-lab imported this cluster, and read fewer facts than a verdict needs. Import it again.':
+    '이전 버전의 kafka-lab으로 가져온 클러스터라 판정에 필요한 정보가 부족합니다. 다시 가져오세요.',
   'Assumed, not read: {0}': '읽지 못해 가정한 정보: {0}',
   'Missing in the imported cluster: {0}': '가져온 클러스터에 없는 정보: {0}',
   'Some lines or answers could not be read. Correct what kafka-lab init reported, and import the cluster again.':

@@ -82,8 +82,7 @@ const basicFacts: readonly FactKind[] = [
  */
 export function unknownsOf(knowledge: Knowledge | undefined, moreFacts: readonly FactKind[]): Unknown[] {
   if (!knowledge) return [];
-  if (knowledge.isFromEarlierRelease || !knowledge.facts.settings)
-    return [{ fact: 'earlierRelease', text: earlierReleaseText, commands: [] }];
+  if (knowledge.isFromEarlierRelease) return [{ fact: 'earlierRelease', text: earlierReleaseText, commands: [] }];
   const unknowns = [...basicFacts, ...moreFacts]
     .filter((fact) => knowledge.facts[fact] !== 'read')
     .map((fact): Unknown => ({ fact, text: unreadFactText(knowledge, fact), commands: commandsFor(knowledge, fact) }));

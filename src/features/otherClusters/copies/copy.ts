@@ -3,7 +3,7 @@ import type { Phrase } from '../../../base/text/phrase';
 import { firstBrokerPort } from '../../../sim/cluster/newNodes';
 import type { CommandCause } from '../../../sim/model/causes';
 import type { ControllerPlan, PlannedBroker } from '../../../sim/model/clusterPlan';
-import { type Knowledge, knowledgeMetaName } from '../../../sim/model/knowledge';
+import { type Knowledge, knowledgeMetaName, storedKnowledge } from '../../../sim/model/knowledge';
 import { bootstrapServer } from '../../../sim/model/ports';
 import { offsetsTopic } from '../../../sim/model/topicNames';
 import { killNodesLongAgo } from '../../../sim/operations/copiedState';
@@ -79,7 +79,7 @@ export function planCopy(cluster: SavedCluster, profile: Profile, cause: Command
           bootstrapAddress = bootstrapServer(turn);
         });
       });
-      session.store.setMeta(knowledgeMetaName, JSON.stringify(knowledge));
+      session.store.setMeta(knowledgeMetaName, storedKnowledge(knowledge));
       // `kafka-lab reset` restores the snapshot from `saveCopy` only if it has the same `origin` as the cluster.
       session.store.setMeta('origin', `like ${session.view.clusterId} ${session.currentTimeMs}`);
     },

@@ -210,11 +210,15 @@ describe('a copy with all facts', () => {
     expect(json('status').copy.facts.topics).toBe('missing');
   });
 
-  test('is not safe if an earlier release made it', () => {
+  test.each([
+    ['0.1.0', "DELETE FROM meta WHERE name = 'knowledge'"],
+    ['2.0.0', "UPDATE meta SET value = json_remove(value, '$.format') WHERE name = 'knowledge'"],
+  ])('is not safe if %s made it', (_, likeThatRelease) => {
     simulate('--profile 2.8-zk');
     copyWithAllFacts();
+    expect(json('rehearse restart').verdict).toBe('safe');
     const db = new Database(sandbox.file);
-    db.exec("DELETE FROM meta WHERE name = 'knowledge'");
+    db.exec(likeThatRelease);
     db.close();
     expect(json('rehearse restart')).toMatchObject({ verdict: 'unknown', unknowns: [{ fact: 'earlierRelease' }] });
   });
@@ -337,7 +341,7 @@ describe('a copy of kafka-topics --describe alone', () => {
     expect(lab('rehearse reassign plan.json').stderr).toMatch(/without replicas.*kafka-lab broker add/);
     savePlan({ replicas: [5, 6, 4], log_dirs: ['any', '/data/typo', 'any'] });
     expect(lab('rehearse reassign plan.json')).toMatchObject({
-      stdout: expect.stringContaining('not checked)\n- The move starts. Only the log directory is wrong'),
+      stdout: expect.stringContaining('not checked)\n- The reassignment starts. Only the log directory is wrong'),
       exitCode: 1,
     });
   });

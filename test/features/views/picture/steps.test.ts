@@ -141,7 +141,8 @@ describe('the steps of a command', () => {
     expect(caption(shown[2]!)).toContain('at offset 1, where it differs from the leader\'s. It removes "two"');
     expect(shown.map(({ truncations }) => truncations.map(({ from }) => from))).toEqual([[], [], [1], [1]]);
     expect(notes()).toEqual([
-      'Acknowledged (acks=all), but missing on the leader. Cause: unclean election of broker 3, which lacked the record.',
+      'Acknowledged (acks=all), but missing on the leader. ' +
+        'Cause: unclean election of broker 3, which lacked the record.',
     ]);
     // A saved film has only frames.
     const story = readStory();
