@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { profiles } from '../../src/base/profiles/profiles';
-import { factKinds } from '../../src/sim/model/knowledge';
+import { factKinds, storedKnowledge } from '../../src/sim/model/knowledge';
 import { servingBrokerIds } from '../../src/sim/model/liveness';
 import { freePortOffset } from '../features/common/wire/served';
 import { isLong, printFigure } from '../long';
@@ -429,7 +429,7 @@ const safeSources = (onCopies) => onCopies.filter(({ result }) => isSafe(result)
 function forgetGaps(copy) {
   const facts = Object.fromEntries(factKinds.map((kind) => [kind, 'read']));
   const knowledge = { facts, absentBrokers: [], laggingBrokers: [], movingPartitions: 0 };
-  copy.withSession(({ store }) => store.setMeta('knowledge', JSON.stringify(knowledge)));
+  copy.withSession(({ store }) => store.setMeta('knowledge', storedKnowledge(knowledge)));
 }
 
 test.each([
