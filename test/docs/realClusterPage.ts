@@ -29,9 +29,12 @@ const servers = 'localhost:9092,localhost:9093,localhost:9094';
 const bootstrap = `--bootstrap-server ${servers}`;
 export const create = (topic: string, replicas: string, minimum: number) =>
   `kafka topics --create --topic ${topic} --replica-assignment ${replicas} --config min.insync.replicas=${minimum}`;
-/** Prints nothing if the record is acknowledged. */
+/**
+ * Prints nothing if the record is acknowledged. With the tool's own timeout of 1.5 s, Kafka 2.8 on a busy machine can
+ * write the record twice.
+ */
 export const write = (topic: string, value: string) =>
-  `echo ${value} | kafka console-producer --topic ${topic} --request-required-acks -1`;
+  `echo ${value} | kafka console-producer --topic ${topic} --request-required-acks -1 --request-timeout-ms 30000`;
 const until = (condition: string) => `until ${condition}; do sleep 2; done > /dev/null 2>&1`;
 const untilDescribed = (topic: string, pattern: string) =>
   until(`kafka topics --describe --topic ${topic} | grep -E '${pattern}'`);

@@ -189,6 +189,21 @@ describe.each(['4.3-kraft', '2.8-zk'] as const)(
       await reader.deleteTopic('old');
     });
 
+    test.runIf(!hasZooKeeper)('a broker that names only one controller prevents the stop of a voter', async () => {
+      const leader = Number(/LeaderId:\s+(\d)/.exec(await reader.type(reader.blocks.askQuorum!))![1]);
+      const onlyLeader = `echo controller.quorum.voters=${leader}@localhost:${19091 + leader} >> "$FILE"`;
+      await reader.signal(5, 'TERM', 'cp -p "$FILE" whole.properties', onlyLeader);
+      await reader.start(5);
+      await reader.type('until can_stop 4; do sleep 2; done');
+      // On a busy machine, a voter can be late for a moment.
+      await expect
+        .poll(() => reader.type(`can_stop ${leader}`), { timeout: 180_000 })
+        .toBe('NO: Broker 5 names only 1 of 3 controllers.\n');
+      await reader.signal(5, 'TERM', 'cp -p whole.properties "$FILE"');
+      await reader.start(5);
+      await reader.type(`until can_stop ${leader}; do sleep 2; done`);
+    });
+
     test('the tools get the file for TLS or SASL', () => reader.useClientFile());
 
     test("a topic's name for a broker's setting has no effect, and blocks the next change in 2.8", async () => {
