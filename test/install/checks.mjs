@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { withoutTimes } from '../withoutTimes.mjs';
 
 const readme = readFileSync(join(import.meta.dirname, '..', '..', 'README.md'), 'utf8');
 const [beforeSnapshotTest, fromSnapshotTest] = readme.split(/^## A snapshot test$/m);
@@ -15,11 +16,11 @@ export function checkStory(computer, exec = '') {
   const commands = storyLines.filter((line) => line.startsWith('$ ')).map((line) => line.slice(2));
   const expected = storyLines.filter((line) => !line.startsWith('$ ')).join('\n');
   assert.match(expected, /UNCLEAN/);
-  // The story's own folder would be in the developer's home.
-  const inProject = commands.filter((line) => !line.startsWith('mkdir -p ~'));
+  // The first line makes an empty folder. Later checks need the cluster in the project's folder.
+  const inProject = commands.filter((line) => !line.startsWith('mkdir -p '));
   writeFileSync(join(computer.project, 'story.sh'), inProject.join('\n'));
   const output = computer.run(`PATH="$PWD/node_modules/.bin:$PATH" ${exec} bash -e story.sh`);
-  assert.equal(withoutTrailingSpaces(output), withoutTrailingSpaces(expected));
+  assert.equal(withoutTimes(withoutTrailingSpaces(output)), withoutTimes(withoutTrailingSpaces(expected)));
 }
 
 /** Uses the API from an ES module and from CommonJS. */

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { marked } from 'marked';
+import { withoutTimes } from '../withoutTimes.mjs';
 import { type Computer, packageFolder } from './computer';
 import { test } from './harness';
 import type { Answer } from './program';
@@ -39,11 +40,15 @@ test('the story works as written at the prompt of npm start', async (computer) =
   assert.deepEqual({ output: withoutEndSpaces(stdout + stderr), exitCode }, { output, exitCode: 0 });
 });
 
-test('the story works in cmd', (computer) => followReadme((line) => computer.cmd(line)));
+test('the story works in cmd', (computer) => followReadme(computer, (line) => computer.cmd(line)));
 
-test('the story works in Windows PowerShell', (computer) => followReadme((line) => inPowerShell(computer, line)), {
-  skipBecause: settings.isWine ? 'wine has no PowerShell' : undefined,
-});
+test(
+  'the story works in Windows PowerShell',
+  (computer) => followReadme(computer, (line) => inPowerShell(computer, line)),
+  {
+    skipBecause: settings.isWine ? 'wine has no PowerShell' : undefined,
+  },
+);
 
 test('the commands of the snapshot test print what the story shows', async (computer) => {
   const library = pathToFileURL(join(packageFolder, 'dist', 'api.mjs'));
@@ -56,7 +61,7 @@ test('the commands of the snapshot test print what the story shows', async (comp
   assert.equal(withoutEndSpaces(await computer.type('node failover.mjs')), afterFailover.output);
 });
 
-async function followReadme(type: (line: string) => Promise<Answer>): Promise<void> {
+async function followReadme(computer: Computer, type: (line: string) => Promise<Answer>): Promise<void> {
   assert.ok(story.length > 0 && laterLines.length > 0);
   // The first line makes an empty folder in the words of the prompt. A case begins in one.
   for (const { line, output } of story.filter((each) => !each.line.startsWith('mkdir -p '))) {
@@ -66,6 +71,7 @@ async function followReadme(type: (line: string) => Promise<Answer>): Promise<vo
       { line, output: withoutTimes(output), exitCode: 0 },
     );
   }
+  computer.write('crash.sh', blocksIn('sh')[0]!);
   for (const line of laterLines) {
     const { stderr, exitCode } = await type(line);
     assert.deepEqual({ line, stderr, exitCode }, { line, stderr: '', exitCode: 0 });
@@ -76,11 +82,6 @@ async function followReadme(type: (line: string) => Promise<Answer>): Promise<vo
 function inPowerShell(computer: Computer, line: string): Promise<Answer> {
   const args = ['-NoProfile', '-ExecutionPolicy', 'RemoteSigned', '-Command', `${line}; exit $LASTEXITCODE`];
   return computer.startProgram('powershell.exe', args).answer;
-}
-
-/** Outside kafka-lab's shell, the clock is live. The README says that the times differ there. */
-function withoutTimes(text: string): string {
-  return text.replaceAll(/\d{4}-\d\d-\d\d [\d:,]{12} \S+|(?<=it ran )[^,]+(?=, cluster time)/g, 'TIME');
 }
 
 /** The README has no spaces at the end of a line. */
