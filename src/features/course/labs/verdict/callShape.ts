@@ -2,6 +2,7 @@ import { commandNameIn } from '../../../../base/text/commandNames';
 import { simpleCommandsOf } from '../../../../base/text/typedWords';
 import { type CallOption, type CallReader, optionValue, type TypedCall } from '../../../../base/typedCall';
 import { isOurProgram } from '../../../common/command/arguments/kafkaCall';
+import { plainCallsOf } from '../../../common/command/arguments/restartCall';
 import { fileWrittenBy } from '../running/solutions';
 
 /** A `TypedCall` as a lab compares it. Tools that do the same have one shape. Other programs have one too. */
@@ -70,6 +71,11 @@ export function shapeOf(words: readonly string[], readCall: CallReader): CallSha
     plainWords: [...call.operands, ...call.strayWords],
     changes: call.changes,
   };
+}
+
+/** The shapes of the calls that a command stands for. A restart stands for stops and starts. */
+export function plainShapesOf(words: readonly string[], readCall: CallReader): readonly CallShape[] {
+  return plainCallsOf(words, readCall).map((call) => shapeOf(call, readCall));
 }
 
 function targetsOf({ targets, subject, verbs }: TypedCall, action: string): CallShape['targets'] {

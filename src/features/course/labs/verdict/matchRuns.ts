@@ -1,7 +1,6 @@
 import { type CallReader, optionValue } from '../../../../base/typedCall';
 import type { StepRun } from '../../../../storage/files/stepRuns';
-import { plainCallsOf } from '../../../common/command/arguments/restartCall';
-import { type CallShape, shapeOf } from './callShape';
+import { type CallShape, plainShapesOf, shapeOf } from './callShape';
 import {
   distance,
   missingKeys,
@@ -83,10 +82,7 @@ function shapesOf(
   readCall: CallReader,
 ): readonly CallShape[] {
   const stepHas = (action: string) => commands.some((each) => each.action === action);
-  if (!stepHas(restartAction))
-    return plainCallsOf(words, readCall)
-      .slice(0, hasFailed ? 1 : undefined)
-      .map((each) => shapeOf(each, readCall));
+  if (!stepHas(restartAction)) return plainShapesOf(words, readCall).slice(0, hasFailed ? 1 : undefined);
   const typed = shapeOf(words, readCall);
   return [typed.action === startAction && !stepHas(startAction) ? { ...typed, action: restartAction } : typed];
 }

@@ -1,6 +1,5 @@
-import { plainCallsOf } from '../../../common/command/arguments/restartCall';
 import type { LabAttempt } from '../attempt/labAttempt';
-import { type CallShape, shapeOf } from './callShape';
+import { type CallShape, plainShapesOf } from './callShape';
 import { otherTarget } from './slips';
 import { type StepCommand, StepCommands } from './stepCommands';
 
@@ -12,7 +11,7 @@ export async function commandsWithUnseenOutput(attempt: LabAttempt): Promise<rea
   const { step, advisor, folder, readCall } = attempt;
   if (step.solution || (step.parts.at(-1)?.kind !== 'prose' && step.shownWhenDone.length === 0)) return [];
   const { all, pending, finalLooks, runs } = await StepCommands.of(attempt);
-  const typed = runs.flatMap(({ words }) => plainCallsOf(words, readCall).map((each) => shapeOf(each, readCall)));
+  const typed = runs.flatMap(({ words }) => plainShapesOf(words, readCall));
   const sinceChange = typed.slice(typed.findLastIndex(({ changes }) => changes) + 1);
   const unseen = pending.filter((command) => {
     const candidates = finalLooks.includes(command) ? sinceChange : typed;

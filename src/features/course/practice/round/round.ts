@@ -4,11 +4,10 @@ import { resetStepRuns, stepRunsIn } from '../../../../storage/files/stepRuns';
 import { activeLab, clusterFileIn, setActiveLab } from '../../../../storage/locations/clusterPaths';
 import { isPractising, practiceFolder, practiceLabId } from '../../../../storage/locations/practiceFolder';
 import { keepBrokenCluster } from '../../../../storage/store/clusterFile';
-import { plainCallsOf } from '../../../common/command/arguments/restartCall';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { userLanguage } from '../../../common/command/language';
 import { Sandbox } from '../../labs/running/sandbox';
-import { type CallShape, callOf, shapeOf } from '../../labs/verdict/callShape';
+import { type CallShape, callOf, plainShapesOf } from '../../labs/verdict/callShape';
 import { isSameCall } from '../../labs/verdict/slips';
 import { type Exercise, readExercise } from '../format/exercise';
 import { filled } from '../format/variation';
@@ -95,21 +94,18 @@ export class Round {
   }
 
   get typedCalls(): readonly CallShape[] {
-    return (stepRunsIn(practiceFolder(this.home)) ?? []).flatMap(({ words }) => this.shapesOf(words));
+    return (stepRunsIn(practiceFolder(this.home)) ?? []).flatMap(({ words }) =>
+      plainShapesOf(words, this.context.readCall),
+    );
   }
 
   /** Whether the learner has typed the calls of the solution, in any spelling. */
   get usedUsualWay(): boolean {
     const typed = this.typedCalls;
     const usual = this.exercise.solution
-      .flatMap((command) => this.shapesOf(callOf(command)))
+      .flatMap((command) => plainShapesOf(callOf(command), this.context.readCall))
       .filter(({ tool }) => tool !== undefined);
     return usual.every((call) => typed.some((each) => isSameCall(each, call)));
-  }
-
-  private shapesOf(words: readonly string[]): readonly CallShape[] {
-    const { readCall } = this.context;
-    return plainCallsOf(words, readCall).map((call) => shapeOf(call, readCall));
   }
 
   /** Lets the commands use the round's cluster. */
