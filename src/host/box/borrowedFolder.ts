@@ -157,10 +157,18 @@ export class BorrowedFolder {
   }
 }
 
-/** The number of `..` in the longest path of a script that leads upwards. `{1..3}` and `...` are no paths. */
+/** How far a script can reach upwards: by all its changes of the folder, and from there by its longest other path. */
 function levelsUpIn(script: string): number {
-  const paths = script.match(/(?<![\w.])\.\.(?:\/\.\.)*(?![\w.])/g) ?? [];
-  return paths.reduce((most, path) => Math.max(most, path.split('/').length), 0);
+  let [entered, longest] = [0, 0];
+  for (const command of script.split(/[\n;&|]/)) {
+    // `{1..3}` and `...` are no paths.
+    for (const path of command.match(/(?<![\w.])\.\.(?:\/\.\.)*(?![\w.])/g) ?? []) {
+      const levels = path.split('/').length;
+      if (/\b(?:cd|pushd)\s/.test(command)) entered += levels;
+      else longest = Math.max(longest, levels);
+    }
+  }
+  return entered + longest;
 }
 
 /** Whether a text has a file's name, and not only a longer one that contains it. */

@@ -51,6 +51,15 @@ test.each(['rm ../*/*.csv', 'cd ..; for file in */*.csv; do echo changed > "$fil
   },
 );
 
+test.each(['cd ..; cd ..; rm */*.csv', 'cd "$(dirname "$0")/.." && rm ../*/*.csv'])(
+  'in bash, a script that goes up in steps changes only its copies: %s',
+  async (line) => {
+    const project = new Project({ 'p/labs/a.sh': `${needsBash}; set -e; ${line}`, 'other/b.csv': 'b\n' });
+    expect(await project.test('p/labs/a.sh')).toMatchObject([{ passed: true, shell: 'bash' }]);
+    expect(project.read('other/b.csv')).toBe('b\n');
+  },
+);
+
 test('in bash, a script that never ends fails, and a job that it leaves behind does not', async () => {
   const project = new Project({
     'a.sh': `${needsBash}; tail -f /dev/null`,
