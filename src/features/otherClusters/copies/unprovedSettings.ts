@@ -9,10 +9,18 @@ import type { SavedCluster } from './savedCluster';
 
 type Properties = Readonly<Record<string, string>>;
 
+/**
+ * A broker uses these only as a follower or as ZooKeeper's controller, and a failure can give it either role
+ * (ReplicaFetcherThread, ControllerChannelManager.addNewBroker). So all brokers must agree.
+ */
+const outgoingSettings: readonly string[] = [
+  ...['inter.broker.listener.name', 'security.inter.broker.protocol', 'sasl.mechanism.inter.broker.protocol'],
+  'control.plane.listener.name',
+];
+
 /** A broker that leads nothing gets no fetch and no write. So only a leader's values of these are proved. */
-const sharedSettings: readonly string[] = [
-  ...['inter.broker.listener.name', 'security.inter.broker.protocol', 'max.connections.per.ip.overrides'],
-  ...['sasl.enabled.mechanisms', 'sasl.mechanism.inter.broker.protocol', 'ssl.client.auth'],
+const incomingSettings: readonly string[] = [
+  ...['max.connections.per.ip.overrides', 'sasl.enabled.mechanisms', 'ssl.client.auth'],
   ...['authorizer.class.name', 'principal.builder.class', 'allow.everyone.if.no.acl.found'],
 ];
 
@@ -39,12 +47,13 @@ export function doubtsInSettings(
   };
 }
 
-/** The settings of listeners and security in which a broker that leads nothing differs from every leader. */
+/** The settings of listeners and security in which a broker differs from those whose connections are proved. */
 export function differingSettings(cluster: SavedCluster): readonly string[] {
   const leaderIds = provedLeaders(cluster);
   const brokers = [...propertiesByBroker(cluster)];
   const [leaders, others] = [true, false].map((leads) => brokers.filter(([id]) => leaderIds.has(id) === leads));
-  if (leaders!.length === 0) return [];
+  const outgoing = outgoingSettings.filter((name) => new Set(brokers.map(([, own]) => own[name])).size > 1);
+  if (leaders!.length === 0) return outgoing;
   const differsIn = (valueOf: (properties: Properties) => string | undefined) =>
     others!.some(([, own]) => !leaders!.some(([, proved]) => valueOf(proved) === valueOf(own)));
   const listenerNames = (properties: Properties) =>
@@ -53,7 +62,8 @@ export function differingSettings(cluster: SavedCluster): readonly string[] {
       .sort()
       .join();
   return [
-    ...sharedSettings.filter((name) => differsIn((properties) => properties[name])),
+    ...outgoing,
+    ...incomingSettings.filter((name) => differsIn((properties) => properties[name])),
     ...(differsIn(listenerNames) ? ['advertised.listeners'] : []),
   ];
 }

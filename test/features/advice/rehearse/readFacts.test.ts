@@ -159,6 +159,21 @@ describe('what full ISRs do not prove', () => {
     expect(await rehearse('lose 1')).toMatch(new RegExp(`^Verdict: unknown\\n.*: ${line.split('=')[0]}\\n`));
   });
 
+  test('a leader that would look for a listener of its own as the controller', async () => {
+    const create = `kafka-topics ${server} --create --topic b --replica-assignment 2:3:1`;
+    const text = await savedText('--profile 2.8-zk', create);
+    const lines = [
+      'control.plane.listener.name=CONTROL',
+      'listeners=PLAINTEXT://:9093,CONTROL://:19093',
+      'listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROL:PLAINTEXT',
+    ];
+    const onlyOne = lines.reduce((changed, line) => withLinesOf(changed, 2, line), text);
+    expect(await (await copyOf(onlyOne)).rehearse('lose 1')).toMatch(
+      /^Verdict: unknown\n.*: control.plane.listener.name\n/,
+    );
+    expect(await (await copyOf(withLines(text, ...lines))).rehearse('lose 1')).toMatch(/^Verdict: safe\n/);
+  });
+
   test('a format without leader epochs', async () => {
     const { rehearse } = await copyOf(
       withLines(await savedText('--profile 2.8-zk'), 'log.message.format.version=0.10.2'),
