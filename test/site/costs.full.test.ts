@@ -66,6 +66,14 @@ describe.skipIf(!browserPath)("the guide's buttons", { timeout: 300_000 }, () =>
     await visitor.waitForText(main, /^Run$/);
   });
 
+  test('do not count a skipped last step as done after the next command', async () => {
+    const { terminal, page } = await open();
+    for (const line of ['kafka-lab lab start 1', 'kafka-lab lab goto 5', 'skip']) await terminal.run(line);
+    await terminal.run('kafka-lab status');
+    const { output } = await runInEngine(page, 'kafka-lab lab list --format json');
+    expect(JSON.parse(output).data[0].state).toBe('skipped');
+  });
+
   test('offer the next lab after a finished one was reread', async () => {
     const visitor = await open();
     const create = `kafka-topics ${server} --create --topic orders --replica-assignment 1:2:3,2:3:1,3:1:2`;

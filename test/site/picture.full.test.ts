@@ -166,6 +166,15 @@ describe.skipIf(!browserPath)('the picture in the site', () => {
     await page.locator('[data-replica="orders-0@1"]').waitFor();
   });
 
+  test('does not say "likewise" of a partition that elects another broker', async () => {
+    await run('kafka-lab init --force --seed 7 --clock manual');
+    await run('kafka-topics --bootstrap-server localhost:9092 --create --topic pay --replica-assignment 1:2:3,1:3:2');
+    await page.locator('[data-replica="pay-1@1"]').waitFor();
+    await run('kafka-lab broker stop 1');
+    const caption = page.locator('.caption', { hasText: 'elects broker 2' });
+    expect(await caption.textContent()).toMatch(/elects broker 2.* One other partition changes too\./);
+  });
+
   test('continues after a restart of the engine, which loses the click on a button', async () => {
     const terminal = new SiteTerminal(page);
     await terminal.waitFor('prompt');
