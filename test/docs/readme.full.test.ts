@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { spawnSync } from '../childProcess.mjs';
 import { projectFolder, Sandbox } from '../process/sandbox';
+import { withSimulatedClock } from '../readmeStory.mjs';
 import { linesOf, vitestTimeouts } from './pageExamples';
 
 const sandbox = new Sandbox();
@@ -65,8 +66,7 @@ function follow(homeName, lines) {
 }
 
 test.each(['README.md', 'README.ko.md'])('%s works from top to bottom', (page) => {
-  // As at a prompt, no command waits in real time.
-  const lines = linesOf(page).map((line) => line.replace('--seed 7', '--seed 7 --clock manual'));
+  const lines = linesOf(page).map(withSimulatedClock);
   const output = follow(page, lines);
   expect(output).toContain('Successfully completed leader election (UNCLEAN) for partitions orders-0');
   // Only the script has a profile with the ELR.

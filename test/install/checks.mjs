@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { withoutTimes } from '../withoutTimes.mjs';
+import { withSimulatedClock } from '../readmeStory.mjs';
 
 const readme = readFileSync(join(import.meta.dirname, '..', '..', 'README.md'), 'utf8');
 const [beforeSnapshotTest, fromSnapshotTest] = readme.split(/^## A snapshot test$/m);
@@ -18,9 +18,9 @@ export function checkStory(computer, exec = '') {
   assert.match(expected, /UNCLEAN/);
   // The first line makes an empty folder. Later checks need the cluster in the project's folder.
   const inProject = commands.filter((line) => !line.startsWith('mkdir -p '));
-  writeFileSync(join(computer.project, 'story.sh'), inProject.join('\n'));
+  writeFileSync(join(computer.project, 'story.sh'), inProject.map(withSimulatedClock).join('\n'));
   const output = computer.run(`PATH="$PWD/node_modules/.bin:$PATH" ${exec} bash -e story.sh`);
-  assert.equal(withoutTimes(withoutTrailingSpaces(output)), withoutTimes(withoutTrailingSpaces(expected)));
+  assert.equal(withoutTrailingSpaces(output), withoutTrailingSpaces(expected));
 }
 
 /** Uses the API from an ES module and from CommonJS. */

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { marked } from 'marked';
-import { withoutTimes } from '../withoutTimes.mjs';
+import { withSimulatedClock } from '../readmeStory.mjs';
 import { type Computer, packageFolder } from './computer';
 import { test } from './harness';
 import type { Answer } from './program';
@@ -65,11 +65,8 @@ async function followReadme(computer: Computer, type: (line: string) => Promise<
   assert.ok(story.length > 0 && laterLines.length > 0);
   // The first line makes an empty folder in the words of the prompt. A case begins in one.
   for (const { line, output } of story.filter((each) => !each.line.startsWith('mkdir -p '))) {
-    const { stdout, stderr, exitCode } = await type(line);
-    assert.deepEqual(
-      { line, output: withoutTimes(withoutEndSpaces(stdout + stderr)), exitCode },
-      { line, output: withoutTimes(output), exitCode: 0 },
-    );
+    const { stdout, stderr, exitCode } = await type(withSimulatedClock(line));
+    assert.deepEqual({ line, output: withoutEndSpaces(stdout + stderr), exitCode }, { line, output, exitCode: 0 });
   }
   computer.write('crash.sh', blocksIn('sh')[0]!);
   for (const line of laterLines) {
