@@ -15,12 +15,12 @@ const count = Number(process.env.KAFKA_LAB_WALKS ?? (isLong ? longCount : 0));
  * if the disks of another partition are shown, and walk 3760 if acks=1 is offered while a broker names an old leader.
  * In walk 12, ZooKeeper fails. In walk 100138576, it loses its data. In walk 13, a broker needs time to catch up.
  * In walk 257564742, the next leader has a wrong address, and in walk 66459620 the next controller. In walk 66459555,
- * the next leader is cut off from the clients.
+ * the next leader is cut off from the clients. In walk 120407375, a broker cannot give a producer id.
  */
 const numbers =
   count > 0
     ? Array.from({ length: count }, (_, index) => seed + index)
-    : [7, 8, 9, 10, 11, 12, 13, 15, 16, 18, 3760, 100138576, 257564742, 66459555, 66459620, 331468354];
+    : [7, 8, 9, 10, 11, 12, 13, 15, 16, 18, 3760, 100138576, 257564742, 66459555, 66459620, 331468354, 120407375];
 
 const lateStart = (time: string) => `replication catch-up ${time}, broker stop 2, produce t a1, broker start 2`;
 const throttleOf = (rate: number) =>

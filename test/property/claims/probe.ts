@@ -177,14 +177,22 @@ export class Probe {
 
   /** Whether the leader confirms a write with acks=all at the first try. */
   confirmsWrite(): Promise<boolean> {
-    return this.writeOnce('all', this.state().leader);
+    return this.write('all', this.state().leader);
   }
 
-  /** Whether a producer that gets its metadata from this broker succeeds without a retry. */
-  async writeOnce(acks: '1' | 'all', broker: number): Promise<boolean> {
+  /** Whether the leader confirms a write with acks=all within delivery.timeout.ms. */
+  confirmsRetriedWrite(): Promise<boolean> {
+    return this.write('all', this.state().leader, 2 ** 31 - 1);
+  }
+
+  /**
+   * Whether a producer that gets its metadata from this broker succeeds. It is not idempotent, because it would then
+   * first need a producer id, which a broker without a controller may be unable to give.
+   */
+  async write(acks: '1' | 'all', broker: number, retries = 0): Promise<boolean> {
     const count = this.read((view) => view.partitionCount(view.topic(this.partition.topic)!));
     const key = [...'abcdefghijklm'].find((each) => partitionOfKey(toBytes(each), count) === this.partition.partition)!;
-    const settings = [`acks=${acks}`, 'retries=0', 'enable.idempotence=false', 'request.timeout.ms=30000'];
+    const settings = [`acks=${acks}`, `retries=${retries}`, 'enable.idempotence=false', 'request.timeout.ms=30000'];
     const command = `kafka-console-producer ${this.target(broker)} --sync --property parse.key=true`;
     return (await this.run([command, ...settings].join(' --producer-property '), `${key}\tprobe\n`)).exitCode === 0;
   }

@@ -9,13 +9,10 @@ export async function judgeWrite({ cluster, answer, status, expect, skip }: Part
   if (!isReachable(answer)) return skip('the claim is about writes that arrive at a leader which clients cannot reach');
   const details = { outcome, faults: status.faults };
   await cluster.withCopy(async (copy) => {
-    const { topic, partition } = copy.partition;
     if (outcome === 'succeeds') expect('a write succeeds', await copy.confirmsWrite(), details);
-    else if (outcome === 'succeeds-later') {
-      // The wait for a follower can take longer than a request may, so this producer retries.
-      const { exitCode } = await copy.run(`kafka-lab produce ${topic} probe --partition ${partition} --acks all`);
-      expect('a write succeeds', exitCode === 0, details);
-    } else if (outcome === 'refused' || recovery?.endsAtMs === null)
+    // The wait for a follower can take longer than a request may.
+    else if (outcome === 'succeeds-later') expect('a write succeeds', await copy.confirmsRetriedWrite(), details);
+    else if (outcome === 'refused' || recovery?.endsAtMs === null)
       expect('a write fails', !(await copy.confirmsWrite()), details);
     else skip('the problem of a waiting write may end before the write does');
   });
@@ -27,7 +24,7 @@ export async function judgeStaleLeaders({ cluster, answer, expect, skip }: Parti
     await cluster.withCopy(async (copy) => {
       // A broker with a wrong address answers the first request, but the producer then asks the others.
       const isReached = copy.read((view) => unreachableBroker(view, claim.broker).length === 0);
-      const isWritten = isReached && (await copy.writeOnce('1', claim.broker));
+      const isWritten = isReached && (await copy.write('1', claim.broker));
       if (!isWritten) return skip('another fault keeps a producer from a stale leader');
       const { heldBy, batch } = copy.fates().get('probe')!;
       const isOnStaleLeader = heldBy.includes(claim.broker) && batch.leaderEpoch === claim.leaderEpoch;
