@@ -1,4 +1,5 @@
 import type { Tokens } from 'marked';
+import { SmallCache } from '../../../../base/smallCache';
 import { koreanLabHeadings } from '../../../../base/text/korean/labHeadings';
 import type { Message } from '../../../../base/text/phrase';
 import { type Check, parseCheck, parseQuery } from '../../../common/checks/check';
@@ -38,12 +39,21 @@ interface Section {
   readonly pieces: readonly MarkdownBlock[];
 }
 
+/** By their text. The prompt reads the active lab and its translation several times for each line. */
+const parsedLabs = new SmallCache<string, ParsedLab>(8);
+
 /**
  * Reads a lab. `## 1. Title` begins a step, and `## After` begins the text after the last step. In a step, `### Hint`
  * (or `### Hint if` and a check), `### Solution`, `### Question` and `### After` begin its sections. A fenced block
  * `check` contains the step's checks. A fenced block `setup` contains the commands that run when the step begins.
  */
 export function readLab(text: string): ParsedLab {
+  const parsed = parsedLabs.get(text) ?? parseLab(text);
+  if (!parsedLabs.has(text)) parsedLabs.set(text, parsed);
+  return parsed;
+}
+
+function parseLab(text: string): ParsedLab {
   const { yaml, bodyStart } = splitFrontMatter(text);
   if (yaml === undefined)
     return {
