@@ -429,3 +429,30 @@ test.each([
   const partition = present().partitions[0]!;
   expect(partition.lags.map((lag) => english(lagLabel(partition, lag)))).toEqual([label]);
 });
+
+test.each([
+  [
+    'another topic',
+    ['kafka-lab undo', `kafka-topics ${servers} --create --topic pay --replica-assignment 1:2:3,1:3:2`],
+    [],
+  ],
+  [
+    'the same last command',
+    [
+      'kafka-lab undo 2',
+      `kafka-topics ${servers} --create --topic pay --replica-assignment 1:2:3`,
+      'kafka-lab fault pause 3',
+    ],
+    ['kafka-lab fault pause 3'],
+  ],
+])('a film begins again if its history was replaced by one with %s', async (_, replacement, later) => {
+  await create('1:2:3');
+  await console.ok(...later);
+  const film = new Film(undefined, english, new LogTail(projectFolder));
+  const beginsAgain = () =>
+    console.withSession((session) => session.read((view) => film.framesSinceLastCall(view))).isFirst;
+  expect([beginsAgain(), beginsAgain()]).toEqual([true, false]);
+  await console.ok(...replacement);
+  expect(beginsAgain()).toBe(true);
+  film.close();
+});
