@@ -64,6 +64,8 @@ export interface History {
   lastCommand(translate?: Translator): LastCommand | undefined;
   /** The words of the latest commands, also of those that have only waited. */
   latestCommandLines(): readonly (readonly string[])[];
+  /** A text that tells the history up to this record from another one, as after an undo. '' without that record. */
+  markAt(offset: number): string;
   /** A text that changes with each command that changes something, and with each undo and redo. */
   lastCommandKey(): string;
 }

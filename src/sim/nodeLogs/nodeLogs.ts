@@ -58,6 +58,7 @@ const forwardedTypes: ReadonlySet<RecordType> = new Set<RecordType>([
 /** Computes the nodes' log files from the history. Each call of `read` continues where the last call ended. */
 export class NodeLogs {
   private lastEntry: HistoryEntry | undefined;
+  private historyMark = '';
   private lastFailure: FailedActionEntry | undefined;
   private readonly cluster: LoggedCluster;
   /** Records of the `brokerWorkTypes` that wait until the pending decisions are logged. */
@@ -74,11 +75,11 @@ export class NodeLogs {
 
   /** Whether the cluster still has the history that was read. After an undo it does not. */
   canContinueWith(view: StoredCluster): boolean {
-    const { cluster, offset, lastEntry, lastFailure } = this;
+    const { cluster, lastFailure } = this;
     if (view.clusterId !== cluster.clusterId || view.profile !== cluster.view.profile) return false;
-    const [entry] = view.past.records({ firstOffset: offset, lastOffset: offset });
+    if (view.past.markAt(this.offset) !== this.historyMark) return false;
     const failure = lastFailure && view.past.failedActions(lastFailure.id, 1)[0];
-    return view.nowMs >= cluster.nowMs && JSON.stringify([entry, failure]) === JSON.stringify([lastEntry, lastFailure]);
+    return view.nowMs >= cluster.nowMs && JSON.stringify(failure) === JSON.stringify(lastFailure);
   }
 
   /**
@@ -108,6 +109,7 @@ export class NodeLogs {
       turn.push(entry);
     }
     if (turn[0]) this.readTurn(turn);
+    this.historyMark = view.past.markAt(this.offset);
     if (lastOffset !== undefined) return;
     readFailuresBefore(Number.POSITIVE_INFINITY);
     cluster.advanceTo(view.nowMs);

@@ -113,3 +113,14 @@ export function lastOffsetBefore(file: Statements, timeMs: number): number {
   const row = file.sql('SELECT offset FROM record WHERE time_ms < ? ORDER BY offset DESC LIMIT 1');
   return (row.pluck().get(timeMs) as number | undefined) ?? -1;
 }
+
+/** Reading all causes would slow down a long history. */
+const markedCauses = 20;
+
+/** With the same seed, different commands often end with the same record. So the mark has the latest causes too. */
+export function historyMark(statements: Statements, offset: number): string {
+  const query = `SELECT time_ms, cause, data, (
+      SELECT group_concat(data) FROM (SELECT data FROM cause WHERE id <= record.cause ORDER BY id DESC LIMIT ?)
+    ) FROM record WHERE offset = ?`;
+  return JSON.stringify(statements.sql(query).raw().get(markedCauses, offset)) ?? '';
+}

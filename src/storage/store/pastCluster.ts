@@ -10,7 +10,6 @@ import type { ReplayedPasts } from './topicPast';
 
 /** A batch that is larger than this is copied without its records, to save memory. */
 const maxCopiedBytes = 4096;
-const comparedCauses = 20;
 
 const logRecordTypes: ReadonlySet<RecordType> = new Set<RecordType>([
   'AppendRecord',
@@ -46,7 +45,7 @@ export class ReplayedCluster implements PastCluster {
   isPastOf(source: Source): boolean {
     const { profile, clusterId } = this.view;
     if (clusterId !== source.clusterId || profile !== source.profile) return false;
-    return this.lastRecord === undefined || historyMark(source, this.lastRecord.offset) === this.lastRecord.text;
+    return this.lastRecord === undefined || source.past.markAt(this.lastRecord.offset) === this.lastRecord.text;
   }
 
   /** Replays the new records of `source`. Pauses (yields) after the last record of each command or timer. */
@@ -98,7 +97,7 @@ export class ReplayedCluster implements PastCluster {
   }
 
   private markAsReplayed(source: Source, offset: number): void {
-    this.lastRecord = { offset, text: historyMark(source, offset) };
+    this.lastRecord = { offset, text: source.past.markAt(offset) };
   }
 }
 
@@ -134,15 +133,4 @@ class BatchCopier {
   private rowAfter(id: unknown): unknown[] | undefined {
     return this.selectNext.get(id) as unknown[] | undefined;
   }
-}
-
-/**
- * A record and the latest commands and timers up to it, as text. The record alone does not tell two histories apart:
- * with the same seed, many commands end with the same record. Reading all causes would slow down a long history.
- */
-function historyMark(view: StateView, offset: number): string {
-  const query = `SELECT time_ms, cause, data, (
-      SELECT group_concat(data) FROM (SELECT data FROM cause WHERE id <= record.cause ORDER BY id DESC LIMIT ?)
-    ) FROM record WHERE offset = ?`;
-  return JSON.stringify(view.sql(query).raw().get(comparedCauses, offset) ?? null);
 }

@@ -19,7 +19,7 @@ import {
   topicsWithEvents,
 } from './eventRows';
 import { failedActions } from './failedActions';
-import { causesOfTimers, chapters, history, lastOffset } from './history';
+import { causesOfTimers, chapters, history, historyMark, lastOffset } from './history';
 import { commandStarts, lastCommand, lastCommandKey, latestCommandLines } from './lastCommand';
 import { expiryTombstones, retryEffects } from './ledgerRows';
 import { lossAt, lossesOfDeletedTopics, lostRecords } from './lostRecords';
@@ -49,6 +49,7 @@ export class StoredView extends StateView implements StoredCluster {
     chapters: () => chapters(this),
     lastCommand: (translate) => lastCommand(this, translate),
     latestCommandLines: () => latestCommandLines(this),
+    markAt: (offset) => historyMark(this, offset),
     lastCommandKey: () => lastCommandKey(this),
   };
 

@@ -262,3 +262,14 @@ describe('kafka-lab log', () => {
     );
   });
 });
+
+test('the latest log lines follow a new history that ends with the same command', async () => {
+  const [first, second] = [2, 3].map((id) => [`kafka-lab broker stop ${id}`, 'kafka-lab fault pause 1']);
+  await console.ok('kafka-lab init --seed 7', ...first!);
+  const linesOf = (tail: LogTail) => reading((view) => tail.linesAt(view));
+  const tail = new LogTail(projectFolder);
+  const before = linesOf(tail);
+  await console.ok('kafka-lab undo 2', ...second!);
+  expect(linesOf(tail)).toEqual(linesOf(new LogTail(projectFolder)));
+  expect(linesOf(tail)).not.toEqual(before);
+});
