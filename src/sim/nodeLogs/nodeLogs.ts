@@ -57,7 +57,7 @@ const forwardedTypes: ReadonlySet<RecordType> = new Set<RecordType>([
 
 /** Computes the nodes' log files from the history. Each call of `read` continues where the last call ended. */
 export class NodeLogs {
-  private lastEntry: HistoryEntry | undefined;
+  private lastReadOffset = -1;
   private historyMark = '';
   private lastFailure: FailedActionEntry | undefined;
   private readonly cluster: LoggedCluster;
@@ -70,7 +70,7 @@ export class NodeLogs {
 
   /** The offset of the last record that was read. */
   get offset(): number {
-    return this.lastEntry?.offset ?? -1;
+    return this.lastReadOffset;
   }
 
   /** Whether the cluster still has the history that was read. After an undo it does not. */
@@ -133,8 +133,9 @@ export class NodeLogs {
   private readTurn(entries: readonly HistoryEntry[]): void {
     const { cluster } = this;
     cluster.advanceTo(entries[0]!.timeMs);
-    this.lastEntry = entries.at(-1)!;
-    cluster.cause = this.lastEntry.cause;
+    const lastEntry = entries.at(-1)!;
+    this.lastReadOffset = lastEntry.offset;
+    cluster.cause = lastEntry.cause;
     cluster.isRemovingTopic = entries.some(({ record }) => record.type === 'RemoveTopicRecord');
     for (const { record } of entries) this.applyEarly(record);
     // A tool sends its request to a random broker, which forwards it to the quorum. We choose the first broker.

@@ -24,7 +24,7 @@ type Source = StateView & StoredCluster;
 export class ReplayedCluster implements PastCluster {
   private readonly db: Connection;
   private readonly replay: Replay;
-  private lastRecord: { readonly offset: number; readonly text: string } | undefined;
+  private lastRecord: { readonly offset: number; readonly mark: string } | undefined;
 
   /** @param view the view of an empty database */
   constructor(
@@ -45,7 +45,7 @@ export class ReplayedCluster implements PastCluster {
   isPastOf(source: Source): boolean {
     const { profile, clusterId } = this.view;
     if (clusterId !== source.clusterId || profile !== source.profile) return false;
-    return this.lastRecord === undefined || source.past.markAt(this.lastRecord.offset) === this.lastRecord.text;
+    return this.lastRecord === undefined || source.past.markAt(this.lastRecord.offset) === this.lastRecord.mark;
   }
 
   /** Replays the new records of `source`. Pauses (yields) after the last record of each command or timer. */
@@ -97,7 +97,7 @@ export class ReplayedCluster implements PastCluster {
   }
 
   private markAsReplayed(source: Source, offset: number): void {
-    this.lastRecord = { offset, text: source.past.markAt(offset) };
+    this.lastRecord = { offset, mark: source.past.markAt(offset) };
   }
 }
 
