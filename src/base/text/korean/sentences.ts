@@ -32,6 +32,7 @@ import { pageSentences } from './page';
 import { practiceSentences } from './practice';
 import { practiceVerdictSentences } from './practiceVerdict';
 import { realClusterSentences } from './realCluster';
+import { recordedLabSentences } from './recordedLabs';
 import { recordSentences } from './records';
 import { rehearsalSentences } from './rehearse';
 import { repairSentences } from './repair';
@@ -102,6 +103,7 @@ export const korean = {
   ...fileErrorSentences,
   ...repairSentences,
   ...scriptSentences,
+  ...recordedLabSentences,
   ...serverSentences,
   ...accidentSentences,
   ...zooKeeperSentences,
