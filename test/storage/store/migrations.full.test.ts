@@ -60,6 +60,8 @@ const oldFiles = [
   [18, 'version18-1.13.0.zookeeper'],
   [19, 'version19.kraft'],
   [19, 'version19.zookeeper'],
+  [20, 'version20.kraft'],
+  [20, 'version20.zookeeper'],
 ] as const;
 
 const facts = join(import.meta.dirname, 'facts');

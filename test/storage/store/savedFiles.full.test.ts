@@ -16,6 +16,7 @@ const laterLayouts = [
   '18',
   '18-1.13.0',
   '19',
+  '20',
 ];
 
 describe.each(['9', ...laterLayouts])('saved files of layout %s', testSavedFiles);

@@ -4,7 +4,7 @@
 # undone command and, from layout 6 on, a cut link. Run it with the release of the layout (5: fbbe63a, 6: 84e00ec,
 # 7: bdfd2616, 8: da31673f, 9: 85f9a6d2, 10: d2ddc9ef, 11: c6f9a94f, 12: dc031b76,
 # 13: 2a793a20, 13-1.5.0: 40aa29c9, 13-1.6.0: f2085acc, 14: 3cca2b91, 15: 8f6c0c27, 16: 50305a00,
-# 16-1.10.0: 8826106c, 17: f76e4676, 18: d69dbe97, 18-1.13.0: c31e05e3, 19: 292415b2):
+# 16-1.10.0: 8826106c, 17: f76e4676, 18: d69dbe97, 18-1.13.0: c31e05e3, 19: 292415b2, 20: 8f94f7eb0):
 #   makeVersion.sh FOLDER-WITH-THE-TOOLS N
 # where the folder is what `kafka-lab env` puts on the PATH. For a later release of the same layout, N is LAYOUT-RELEASE.
 set -u
@@ -13,12 +13,14 @@ PATH="$1:$PATH"
 version="$2"
 export TZ=UTC
 server="--bootstrap-server localhost:9092"
+# Before layout 20, a seed also stops the clock.
+[ "${version%-*}" -lt 20 ] && clock= || clock='--clock manual'
 run() { "$@" >/dev/null 2>&1; }
 
 make() {
   local name="$1" profile="$2"
   KAFKA_LAB_HOME="$(mktemp -d)"; export KAFKA_LAB_HOME
-  run kafka-lab init --seed 7 --profile "$profile" --broker-config 'log.dirs=/var/kafka/a-{id},/var/kafka/b-{id}'
+  run kafka-lab init --seed 7 $clock --profile "$profile" --broker-config 'log.dirs=/var/kafka/a-{id},/var/kafka/b-{id}'
   run kafka-topics $server --create --topic orders --partitions 2 --replication-factor 3 --config min.insync.replicas=2
   run kafka-topics $server --create --topic prices --partitions 1 --replication-factor 3 --config cleanup.policy=compact
   run kafka-lab produce orders one two three --partition 0 --acks all
