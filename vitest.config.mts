@@ -33,6 +33,7 @@ export function project(name: string, { exclude = [], ...settings }: NonNullable
       exclude: ['**/._*', ...exclude],
       setupFiles: [
         ...(name === 'program' ? [] : ['test/useBuild.ts']),
+        'test/measureFile.ts',
         'test/useNodeHost.ts',
         'test/seed.ts',
         'test/reportFailures.ts',

@@ -2,18 +2,18 @@ import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { secondsOf, shardsOf, storeDurations } from './durations.mts';
+import { unitsOf, shardsOf, storeDurations } from './durations.mts';
 
 test('shards get about the same work, whatever the order of the files', () => {
-  const seconds = { a: 60, b: 30, c: 20, d: 5, e: 5 };
+  const units = { a: 60, b: 30, c: 20, d: 5, e: 5 };
   for (const paths of [[...'abcde'], [...'edcba']])
-    expect(shardsOf(paths, 2, (path) => seconds[path])).toEqual([['a'], ['b', 'c', 'd', 'e']]);
+    expect(shardsOf(paths, 2, (path) => units[path])).toEqual([['a'], ['b', 'c', 'd', 'e']]);
 });
 
 test.each([1, 3, 9])('each file is in exactly one of %i shards, also without a stored duration', (count) => {
   const slow = 'test/features/course/labs/labs.full.test.ts';
   const paths = [slow, ...[1, 2, 3, 4, 5].map((number) => `test/new${number}.test.ts`)];
-  expect(secondsOf(slow)).toBeGreaterThan(secondsOf(paths[1]!));
+  expect(unitsOf(slow)).toBeGreaterThan(unitsOf(paths[1]!));
   expect(shardsOf(paths, count).flat().sort()).toEqual(paths);
 });
 

@@ -1,6 +1,6 @@
 import { relative } from 'node:path';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { secondsOf, shardsOf } from './durations.mts';
+import { unitsOf, shardsOf } from './durations.mts';
 
 /** Orders and splits the test files by their stored durations. */
 export class SlowestFirst extends BaseSequencer {
@@ -8,8 +8,8 @@ export class SlowestFirst extends BaseSequencer {
 
   /** A slow file at the end would leave the other cores idle. */
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const seconds = (file: TestSpecification) => secondsOf(this.pathOf(file));
-    return (await super.sort(files)).toSorted((one, other) => seconds(other) - seconds(one));
+    const units = (file: TestSpecification) => unitsOf(this.pathOf(file));
+    return (await super.sort(files)).toSorted((one, other) => units(other) - units(one));
   }
 
   override async shard(files: TestSpecification[]): Promise<TestSpecification[]> {
