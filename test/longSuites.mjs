@@ -7,12 +7,12 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { delimiter, dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { pathsBelow } from './projectFiles.ts';
+import { chromiumNames as chromium } from './site/chromium.ts';
 import { nodeArgumentsFor, projectFolder } from './toolList.mjs';
 
 const node = (path) => [process.execPath, ...nodeArgumentsFor(path)];
 const vitest = (...words) => [process.execPath, join(projectFolder, 'node_modules/vitest/vitest.mjs'), 'run', ...words];
 const inOwnNetwork = (argv) => ['unshare', '-rn', 'sh', '-c', 'ip link set lo up && exec "$@"', 'sh', ...argv];
-const chromium = ['chromium', 'chromium-browser', 'google-chrome'];
 const firefox = ['firefox-esr', 'firefox'];
 
 const testsBelow = (folder) =>
@@ -22,7 +22,7 @@ const testsBelow = (folder) =>
 
 /** The test files that do more in a long run. `.ci/run` has already done all that the others do. */
 function largerTestsBelow(folder) {
-  const growsWithSize = (path) => /isLong|testedProfiles/.test(readFileSync(join(projectFolder, path), 'utf8'));
+  const growsWithSize = (path) => /\/long';|testedProfiles/.test(readFileSync(join(projectFolder, path), 'utf8'));
   return testsBelow(folder).filter(growsWithSize);
 }
 
@@ -50,7 +50,10 @@ const suites = {
   page: {
     description: "the page's layouts, terminals and saving",
     argv: vitest(
-      ...testsBelow('test/site').filter((path) => path.endsWith('.long.test.ts') && !path.includes('/sameBytes/')),
+      ...[
+        ...testsBelow('test/site').filter((path) => path.endsWith('.long.test.ts')),
+        ...largerTestsBelow('test/site'),
+      ].filter((path) => !path.includes('/sameBytes/')),
     ),
     needs: [chromium, firefox, ['WebKitWebDriver'], ['xvfb-run']],
   },
