@@ -14,22 +14,48 @@ import { readerOf } from '../../views/logs';
 /** The path of a broker's log in an operator's folder. */
 export const brokerLogPath = (id: number): string => `logs/broker-${id}/server.log`;
 
-/**
- * Writes logs/broker-ID/server.log for each broker, if the cluster has an operator's folder. The files are written
- * anew, so they also follow `undo` and `reset`.
- */
-export function writeBrokerLogs(host: Pick<CliContext, 'withCluster' | 'packageFolder'>, clusterFile: string): void {
-  const folder = operatorFolderOf(clusterFile);
-  if (folder === undefined || !fileSystem().exists(clusterFile)) return;
-  const logs = host.withCluster(clusterFile, (session) => session.read((view) => logsOf(view, host.packageFolder)));
-  for (const [id, lines] of logs) {
-    const path = join(folder, brokerLogPath(id));
-    // As in Kafka, a broker also works if its log cannot be written.
-    unlessFailed(() => {
-      fileSystem().makeFolder(dirname(path), { recursive: true, mode: 0o755 });
-      replaceText(path, lines.join(''));
-    });
+type LogHost = Pick<CliContext, 'withCluster' | 'packageFolder'>;
+
+/** The logs of a cluster's brokers, up to the last time that they were read. */
+interface ReadLogs {
+  readonly clusterFile: string;
+  readonly source: NodeLogs;
+  /** By the id of the broker. */
+  readonly texts: Map<number, string>;
+}
+
+/** Writes logs/broker-ID/server.log for each broker. A later call computes only the lines that are new. */
+export class BrokerLogs {
+  private logs: ReadLogs | undefined;
+
+  /** Does nothing without an operator's folder. The files are replaced, so they also follow `undo` and `reset`. */
+  write(host: LogHost, clusterFile: string): void {
+    const folder = operatorFolderOf(clusterFile);
+    if (folder === undefined || !fileSystem().exists(clusterFile)) return;
+    const earlier = this.logs?.clusterFile === clusterFile ? this.logs : undefined;
+    // After an error in the middle of a turn, the logs cannot continue.
+    this.logs = undefined;
+    this.logs = host.withCluster(clusterFile, (session) =>
+      session.read((view) => {
+        const logs = earlier && canContinue(earlier, view) ? earlier : emptyLogs(host, clusterFile, view);
+        logs.source.read(view);
+        return logs;
+      }),
+    );
+    for (const [id, text] of this.logs.texts) {
+      const path = join(folder, brokerLogPath(id));
+      // As in Kafka, a broker also works if its log cannot be written.
+      unlessFailed(() => {
+        fileSystem().makeFolder(dirname(path), { recursive: true, mode: 0o755 });
+        replaceText(path, text);
+      });
+    }
   }
+}
+
+/** For a command that writes the logs once. */
+export function writeBrokerLogs(host: LogHost, clusterFile: string): void {
+  new BrokerLogs().write(host, clusterFile);
 }
 
 /**
@@ -44,10 +70,15 @@ export function machineOfStart(view: ClusterView, file: string, describedId: num
   return (named ?? brokers.find((broker) => !hasProcess(broker)))?.id;
 }
 
-function logsOf(view: StoredCluster, packageFolder: string): ReadonlyMap<number, readonly string[]> {
+function canContinue({ source, texts }: ReadLogs, view: StoredCluster): boolean {
+  return source.canContinueWith(view) && view.nodes().every((node) => !isBroker(node) || texts.has(node.id));
+}
+
+function emptyLogs(host: LogHost, clusterFile: string, view: StoredCluster): ReadLogs {
   const brokers = view.nodes().filter(isBroker);
-  const logs = new Map(brokers.map(({ id }) => [id, [] as string[]]));
-  const reader = readerOf(brokers, ['server.log'], {}, ({ node }, text) => void logs.get(node)?.push(`${text}\n`));
-  new NodeLogs(view, readLogTexts(packageFolder), reader).read(view);
-  return logs;
+  const texts = new Map(brokers.map(({ id }) => [id, '']));
+  const reader = readerOf(brokers, ['server.log'], {}, ({ node }, line) => {
+    if (texts.has(node)) texts.set(node, `${texts.get(node)}${line}\n`);
+  });
+  return { clusterFile, texts, source: new NodeLogs(view, readLogTexts(host.packageFolder), reader) };
 }

@@ -13,7 +13,7 @@ import type { LabAttempt } from '../../course/labs/attempt/labAttempt';
 import { momentOf, type StepMoment } from '../../course/labs/verdict/stepMoment';
 import { LineJudge } from '../../course/labs/verdict/verdict';
 import type { PracticeCoach } from '../../course/practice/commands/coach';
-import { writeBrokerLogs } from '../../operations/servers/brokerLogs';
+import { BrokerLogs } from '../../operations/servers/brokerLogs';
 import { hintAtAnswer } from './bareAnswers';
 import { activeAttempt } from './promptSteps';
 import { StepPicture } from './stepPicture';
@@ -21,6 +21,7 @@ import { StepPicture } from './stepPicture';
 /** Follows the lines of one prompt while a lab is active, and answers each one with a picture and a verdict. */
 export class LabCoach {
   private readonly judge = new LineJudge();
+  private readonly logs = new BrokerLogs();
   private practice: PracticeCoach | undefined;
   private before: StepMoment | undefined;
   private picture: StepPicture | undefined;
@@ -51,7 +52,7 @@ export class LabCoach {
     const attempt = activeAttempt(context);
     if (!attempt) return;
     // Brokers also log while the learner sleeps.
-    unlessFailed(() => writeBrokerLogs(context, attempt.folder.cluster));
+    unlessFailed(() => this.logs.write(context, attempt.folder.cluster));
     const hasError = exitCode !== 0 || this.hasToolProblem(attempt);
     // A command such as `lab reset` has filled the screen with the step's text.
     const drawing = /^kafka-lab lab\b/.test(line) ? [] : await this.drawingOf(context, attempt, hasError);

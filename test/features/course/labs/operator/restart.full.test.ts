@@ -1,8 +1,10 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
+import { brokerLogPath, writeBrokerLogs } from '../../../../../src/features/operations/servers/brokerLogs';
 import { Sandbox } from '../../../../process/sandbox';
 import { labsFolder } from '../builtInLabs';
+import { host } from '../verdict/learner';
 import { oneLine, shellIn, TypedShell } from '../verdict/prompt';
 import { carefulWays, hastyWays } from './restartWays';
 
@@ -70,6 +72,16 @@ describe("an operator's folder", () => {
     await shell.type('reset');
     expect(readFileSync(join(folderOf(shell), 'broker-1.properties'), 'utf8')).toBe(text);
     expect(existsSync(join(folderOf(shell), 'logs', 'broker-2', 'server.log'))).toBe(true);
+  });
+
+  test('the logs that grow from line to line are those of the whole history, also after a reset', async () => {
+    const shell = await shellIn(45, 3, 'kafka-server-stop --node-id=2', 'sleep 5', 'reset');
+    await shell.typeAll('kafka-server-stop --node-id=1', 'sleep 15', 'sleep 15');
+    const logs = () => [1, 2, 3].map((id) => readFileSync(join(folderOf(shell), brokerLogPath(id)), 'utf8'));
+    const grown = logs();
+    expect(grown.map((text) => text.includes('shut down completed'))).toEqual([true, false, false]);
+    writeBrokerLogs(host, join(folderOf(shell), '..', 'cluster.db'));
+    expect(grown).toEqual(logs());
   });
 
   test('a hand-in goes where the learner started, and the lab begins again with intact files', async () => {
