@@ -1,6 +1,7 @@
-import { cpSync, readdirSync, rmSync } from 'node:fs';
+import { cpSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { everyNth } from '../long';
 import { hasScript } from '../machine';
 import { Sandbox } from '../process/sandbox';
 import { clusterLines, longRunning, profileOf, setupLines } from './exampleSetups';
@@ -50,7 +51,9 @@ async function expectSameWords(setUp: readonly string[], lines: readonly string[
   // Without input, a command asks no question. Hints and reports go to standard error.
   const commands = lines.map((line) => `${line}\necho "exit code $?"`).join('\n');
   const script = `{ ${commands}\n} </dev/null 2>/dev/null`;
-  sandbox.shell(`{ ${setUp.filter(Boolean).join('\n')}\n} >/dev/null 2>&1; true`, environment);
+  // Only the commands under test need a process of their own.
+  writeFileSync(join(sandbox.folder, 'setUp.sh'), setUp.join('\n'));
+  sandbox.shell('kafka-lab shell setUp.sh </dev/null; true # kafka-topics kafka-consumer-groups', environment);
   const names = () => readdirSync(sandbox.folder).filter((name) => name !== 'path');
   const kept = names();
   for (const name of kept) cpSync(join(sandbox.folder, name), join(saved.folder, name), { recursive: true });
@@ -65,15 +68,16 @@ async function expectSameWords(setUp: readonly string[], lines: readonly string[
 }
 
 describe.runIf(hasScript)('a pipe gets the words of a large terminal', () => {
-  test.each(compared)('from the examples of %s', async (name) => {
+  // helpExamples runs all examples. The views below are the commands that lay their text out for a terminal.
+  test.each(everyNth(8, compared))('from the examples of %s', async (name) => {
     const examples = examplesOf(name).map(seeded);
     await expectSameWords([...clusterLines(profileOf(name)), setupLines[name] ?? ''], examples);
   });
 
   test.each([
-    ['4.3-kraft', 'en_US.UTF-8'],
-    ['2.8-zk', 'ko_KR.UTF-8'],
-  ])('from each view of a cluster of %s that has lost records, with %s', async (profile, locale) => {
+    ['4.3-kraft', 'en_US.UTF-8', 0],
+    ['2.8-zk', 'ko_KR.UTF-8', 1],
+  ])('from the views of a cluster of %s that has lost records, with %s', async (profile, locale, turn) => {
     const accident = [
       ...clusterLines(profile),
       `kafka-topics ${server} --create --topic wide --partitions 5 --replication-factor 3`,
@@ -85,7 +89,7 @@ describe.runIf(hasScript)('a pipe gets the words of a large terminal', () => {
     ];
     const views = [
       ...['status', 'status wide', 'events', 'timeline', 'ledger', 'metrics', 'log 3', 'metadata log', 'verify'],
-      ...['replication show orders-0', 'replication show wide', 'explain', 'explain orders', 'explain payments'],
+      ...['replication show orders-0', 'replication show wide', 'explain', 'explain payments'],
       ...['explain payments-0', 'explain broker 1', 'explain billing', 'rehearse lose 3', 'rehearse restart'],
       ...[
         "assert 'no record lost' 'happened outage none'",
@@ -97,7 +101,7 @@ describe.runIf(hasScript)('a pipe gets the words of a large terminal', () => {
     ];
     const piped = await expectSameWords(
       accident,
-      views.map((view) => `kafka-lab ${view}`),
+      ['explain orders', ...everyNth(2, views, turn)].map((view) => `kafka-lab ${view}`),
       locale,
     );
     expect(piped).toContain('[refund]');

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { everyNth } from '../long';
 import { Comparison, differencesBetween } from './compare';
 import { type Command, commandsOf, parseTranscript, readTranscript, recordings, type Transcript } from './transcript';
 
@@ -98,7 +99,7 @@ describe('every number of the recordings', () => {
             if (before.kind === 'fault') comparison.fault(before.verb, before.words);
           return comparison;
         };
-        for (const [at, line] of step.out.entries())
+        for (const [at, line] of everyNth(5, [...step.out.entries()], index))
           for (const number of line.matchAll(/\d+/g)) {
             const [before, after] = [line.slice(0, number.index), line.slice(number.index + number[0].length)];
             const out = step.out.with(at, `${before}${BigInt(number[0]) + 1n}${after}`);

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, test } from 'vitest';
 import { shellQuote } from '../../src/base/text/shell';
+import { everyNth } from '../long';
 import { hasGnuShell } from '../machine';
 import { plainScripts, scriptsWithOurWaits } from './plainScripts';
 import { Sandbox } from './sandbox';
@@ -28,8 +29,13 @@ describe.runIf(hasGnuShell)('a plain script gives the exit code of Kafka', () =>
     },
   );
 
-  for (const line of ['eval "$(kafka-lab env --clock)"; bash', 'kafka-lab shell']) {
-    test.for(scriptsWithOurWaits)(`with ${line}: $name`, async ({ path, exitCode }, { expect }) => {
+  // Both lines order the jobs of a real bash alike. With the first one, each tool is a process.
+  const ways = {
+    'eval "$(kafka-lab env --clock)"; bash': everyNth(4, scriptsWithOurWaits),
+    'kafka-lab shell': scriptsWithOurWaits,
+  };
+  for (const [line, scripts] of Object.entries(ways)) {
+    test.for(scripts)(`with ${line}: $name`, async ({ path, exitCode }, { expect }) => {
       const answer = await runScript(path, line);
       expect(answer.exitCode, answer.stdout + answer.stderr).toBe(exitCode);
     });

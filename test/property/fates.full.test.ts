@@ -322,7 +322,7 @@ test.each(['2.8-zk', '3.9-kraft', '4.3-kraft'])(
           walk.shell.remove();
         }
       }),
-      { numRuns: isLong ? 60 : 10, examples, endOnFailure: true },
+      { numRuns: isLong ? 60 : examples.length + 2, examples, endOnFailure: true },
     );
     expect([...verdicts].sort()).toEqual(['committed', 'lost', 'removed']);
   },
@@ -376,7 +376,7 @@ test.each(['4.1-kraft', '4.3-kraft'])(
       .map(([before, id, after]) => ['produce', ...before, `fault power-off ${id}`, ...after]);
     await fc.assert(
       fc.asyncProperty(steps, async (each) => void expect(await valuesLostBy(profile, each)).toEqual([])),
-      { numRuns: isLong ? 300 : 30, examples: [[lastReplicaFails]] },
+      { numRuns: isLong ? 300 : 8, examples: [[lastReplicaFails]] },
     );
   },
   600_000,

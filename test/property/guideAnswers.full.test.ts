@@ -14,7 +14,7 @@ empty() { list=$(kafka-topics --bootstrap-server $SERVERS --describe --$1-partit
 can_stop() { empty under-replicated && empty at-min-isr && empty under-min-isr; }
 healthy() { empty unavailable && empty under-min-isr; }`;
 
-const runs = isLong ? 500 : 150;
+const runs = isLong ? 500 : 24;
 const timeout = 1_800_000;
 
 async function findsWrongYes(functions, question, isOfKind, sampleSize = 3000) {

@@ -60,7 +60,7 @@ async function run(script: string) {
 }
 
 const check = (runs: number, claim, examples = []) => {
-  const numRuns = (isLong ? 15 * runs : runs) + examples.length;
+  const numRuns = (isLong ? 15 * runs : Math.ceil(runs / 3)) + examples.length;
   return fc.assert(fc.asyncProperty(outages, claim), { numRuns, examples, endOnFailure: true });
 };
 

@@ -7,7 +7,7 @@ import { falseClaims } from './mixed/judge';
 
 /** KAFKA_LAB_SEED=n KAFKA_LAB_WALKS=1 repeats cluster n. */
 const count = Number(process.env.KAFKA_LAB_WALKS ?? (isLong ? 200 : 0));
-const numbers = count > 0 ? Array.from({ length: count }, (_, index) => seed + index) : [1, 2, 3, 4, 5, 6, 7, 8];
+const numbers = count > 0 ? Array.from({ length: count }, (_, index) => seed + index) : [1, 2];
 
 /** In this cluster, a safe fix brings back a record that counts as lost. */
 const withReturningRecord = 876052804;

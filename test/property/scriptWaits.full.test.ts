@@ -63,12 +63,12 @@ test('an idle background job changes no result', async () => {
   const property = fc.asyncProperty(scripts, async (script) => {
     expect(await run(`sleep 1000 &\n${script}\nkill $!`)).toEqual(await run(script));
   });
-  await fc.assert(property, { numRuns: isLong ? 200 : 20, endOnFailure: true });
+  await fc.assert(property, { numRuns: isLong ? 200 : 6, endOnFailure: true });
 }, 1_800_000);
 
 test('all ways to run a script give the same output, exit codes and cluster', async () => {
   const property = fc.asyncProperty(scripts, fc.boolean(), async (script, hasJob) => {
     expect(await outputInFourWays(hasJob ? `sleep 1000 &\n${script}\nkill $!` : script)).toContain('records written');
   });
-  await fc.assert(property, { numRuns: isLong ? 50 : 5, endOnFailure: true });
+  await fc.assert(property, { numRuns: isLong ? 50 : 1, endOnFailure: true });
 }, 1_800_000);

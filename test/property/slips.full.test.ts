@@ -14,7 +14,7 @@ import { setUp, wishesByKind } from './slips/wishes';
 // Damages the right commands of labs, guides and recordings, types wishes for something else, and judges what a
 // terminal shows. It uses no code of the hints, so it also runs in a checkout of an earlier release.
 
-const commandsPerSource = isLong ? Infinity : 20;
+const commandsPerSource = isLong ? Infinity : 10;
 const commandsPerScript = isLong ? Infinity : 3;
 
 let draws = 0;

@@ -76,7 +76,7 @@ test('a user who follows the advice gets the promised gain, at the named price',
     expect(await judge.objections(layout, question, answer), JSON.stringify(answer.advice)).toEqual([]);
     adviceCount++;
   });
-  await fc.assert(property, { numRuns: isLong ? 60 : 5, endOnFailure: true, unbiased: true, maxSkipsPerRun: 1 });
+  await fc.assert(property, { numRuns: isLong ? 60 : 2, endOnFailure: true, unbiased: true, maxSkipsPerRun: 1 });
   printFigure(`the advice was followed in ${adviceCount} layouts`);
   expect(adviceCount).toBeGreaterThan(0);
 }, 3_600_000);

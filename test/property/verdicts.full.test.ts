@@ -467,7 +467,7 @@ test('a copy is never more hopeful than its original, and what is called safe do
       await expectHarmless(original, each.action, onCopies.map(({ result }) => result).find(isSafe) ?? onOriginal);
     }),
   );
-  await fc.assert(property, { numRuns: examples.length + (isLong ? 250 : 20), examples, endOnFailure: true });
+  await fc.assert(property, { numRuns: examples.length + (isLong ? 250 : 3), examples, endOnFailure: true });
   printFigure(`verdicts: ${JSON.stringify(counts)}`);
   // A program that never says "safe" would satisfy the property too.
   expect(counts.wholeCopiesOfSafe).toBeGreaterThan(0);

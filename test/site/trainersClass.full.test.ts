@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { eveningLabs, homeworkWithSlips, linesOfSteps } from '../features/course/learn/trainersClass';
+import { isLong } from '../long';
 import { browserPath, SiteBrowser } from './browser';
 import { Visitor } from './visitor';
 
@@ -29,10 +30,14 @@ async function reload({ page, terminal }: Visitor): Promise<void> {
 describe.skipIf(!browserPath)("the trainers' class in the page", () => {
   const browser = new SiteBrowser();
 
+  // learn/trainersClass takes the whole class at the same prompt. A short run here has what the page adds to it.
+  const finishedLabs = isLong ? eveningLabs : eveningLabs.slice(0, 1);
+  const homework = homeworkWithSlips().slice(0, isLong ? undefined : 1);
+
   test('an evening, the homework, the hand-ins and the report', { timeout: 900_000 }, async () => {
     const kim = new Visitor(await browser.open({ viewport: { width: 1366, height: 768 } }));
     const { terminal, page } = kim;
-    for (const number of eveningLabs) {
+    for (const number of finishedLabs) {
       await terminal.run(`kafka-lab lab start ${number}`);
       for (const lines of linesOfSteps(number))
         for (const line of [...lines, 'kafka-lab lab next']) await terminal.run(line);
@@ -44,8 +49,7 @@ describe.skipIf(!browserPath)("the trainers' class in the page", () => {
     expect(String(await handIn(kim))).toContain('rolling-restart');
     expect(await page.locator('.xterm-rows > div').count()).toBeGreaterThan(24);
     await reload(kim);
-    for (const [line, printed = ''] of homeworkWithSlips())
-      expect(oneLine(await terminal.run(line)), line).toContain(printed);
+    for (const [line, printed = ''] of homework) expect(oneLine(await terminal.run(line)), line).toContain(printed);
     await reload(kim);
     await terminal.run('kafka-lab lab hand-in --all --name Kim');
     const ofHomework = (await kim.download('Download')).buffer;
@@ -58,7 +62,7 @@ describe.skipIf(!browserPath)("the trainers' class in the page", () => {
     await trainer.drop('homework.json', ofHomework);
     await trainer.page.keyboard.press('Escape');
     const csv = await trainer.terminal.run('kafka-lab lab report homework.json --format csv');
-    expect(csv.match(/^Kim,[\w-]+,\d+,yes,/gm)).toHaveLength(eveningLabs.length + 1);
+    expect(csv.match(/^Kim,[\w-]+,\d+,yes,/gm)).toHaveLength(finishedLabs.length + (isLong ? 1 : 0));
     const report = oneLine(await trainer.terminal.run('kafka-lab lab report . --out class.html'));
     expect(report).not.toContain('two people');
     expect(String((await trainer.download('Download')).buffer)).toContain('1 of 1 missed lab 45');

@@ -1,6 +1,7 @@
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
+import { oneInTurn } from '../../long';
 import { terminalFolder } from '../advice/explain/terminalFolder';
 import { oneLine, TypedShell } from './labs/verdict/prompt';
 
@@ -103,7 +104,9 @@ async function followAdvice(type, lines, path) {
   return said;
 }
 
-const cases = Object.keys(lessons).flatMap((lesson) => Object.keys(ways).map((way) => [lesson, way]));
+const cases = Object.keys(lessons).flatMap((lesson, turn) =>
+  oneInTurn(turn + 1, Object.keys(ways)).map((way) => [lesson, way]),
+);
 
 test.each(cases)('each damaged file of a %s is named and kept, and the advice works by %s', async (name, way) => {
   const { start, uses, later = [], isBack, keepsWork = [], only = /./ } = lessons[name];

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { shellText } from '../../../src/base/text/shell';
 import { newSandbox } from '../../features/operations/clock/fourWays';
-import { isLong, printFigure } from '../../long';
+import { isLong, oneInTurn, printFigure } from '../../long';
 import { type Answer, projectFolder } from '../../process/sandbox';
 import { seed } from '../../seed';
 import { helperLine, labScripts } from './scripts';
@@ -13,7 +13,7 @@ import { helperLine, labScripts } from './scripts';
 // KAFKA_LAB_SCRIPTS sets the number of scripts. KAFKA_LAB_RELEASE names the folder of another build to test.
 // KAFKA_LAB_WITHOUT_PROC=1 lets Linux stand in for macOS.
 
-const count = Number(process.env.KAFKA_LAB_SCRIPTS ?? (isLong ? 300 : 2));
+const count = Number(process.env.KAFKA_LAB_SCRIPTS ?? (isLong ? 300 : 1));
 const build = resolve(process.env.KAFKA_LAB_RELEASE ?? projectFolder);
 const { createCluster } = createRequire(join(build, 'package.json'))('kafka-lab');
 const kafkaLab = shellText([process.execPath, join(build, 'bin', 'kafka-lab.cjs')]);
@@ -55,8 +55,8 @@ const scripts = fc.sample(labScripts, { numRuns: count, seed, unbiased: true });
 test.each(scripts)(`script %# of seed ${seed} gives the same bytes in each shell`, async (script) => {
   const expected = await inOwnShell(script);
   expect(expected, script).toMatchObject({ stdout: expect.not.stringMatching(note), stderr: '', exitCode: 0 });
-  for (const [shell, line] of Object.entries(shells))
-    for (const [load, options] of Object.entries(loads)) {
+  for (const [turn, [shell, line]] of Object.entries(shells).entries())
+    for (const [load, options] of oneInTurn(turn + 1, Object.entries(loads))) {
       const answer = inRealShell(script, line, options);
       if (script.includes(helperLine) && note.test(answer.stderr)) runsWithNote++;
       else expect(answer, `${shell}, ${load}:\n${script}\n`).toEqual(expected);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { browserPath, openTab, SiteBrowser } from '../browser';
 import { delayFrames } from './measure';
-import { laptop, mainLabs, Viewer } from './viewer';
+import { laptop, Viewer } from './viewer';
 
 describe.skipIf(!browserPath)('on a laptop, the picture is true in each frame', () => {
   const browser = new SiteBrowser();
@@ -27,5 +27,6 @@ describe.skipIf(!browserPath)('on a laptop, the picture is true in each frame', 
     expect((await page.evaluate<boolean[]>('states')).join()).toMatch(/^(?:true,)?false$/);
   });
 
-  test.each(mainLabs)('of lab %i', async (number) => (await Viewer.open(browser, laptop)).viewLab(number));
+  // The story has the usual frames. Lab 8 adds an empty fetch, and lab 30 two leaders.
+  test.each([8, 30])('of lab %i', async (number) => (await Viewer.open(browser, laptop)).viewLab(number));
 });

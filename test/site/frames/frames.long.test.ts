@@ -1,6 +1,9 @@
 import { describe, test } from 'vitest';
 import { browserPath, SiteBrowser } from '../browser';
-import { furtherLabs, laptop, mainLabs, phone, Viewer } from './viewer';
+import { laptop, phone, Viewer } from './viewer';
+
+/** The core path, and the labs with an empty fetch (8) and two leaders (30). */
+const labs = [1, 2, 3, 4, 5, 6, 7, 8, 9, 19, 30, 43];
 
 describe.skipIf(!browserPath).each([
   ['a laptop', laptop],
@@ -12,7 +15,5 @@ describe.skipIf(!browserPath).each([
 
   test('of the story and its accident', async () => (await Viewer.open(browser, screen)).viewStory());
 
-  test.each([...mainLabs, ...furtherLabs])('of lab %i', async (number) =>
-    (await Viewer.open(browser, screen)).viewLab(number),
-  );
+  test.each(labs)('of lab %i', async (number) => (await Viewer.open(browser, screen)).viewLab(number));
 });

@@ -25,9 +25,6 @@ import {
   unreadableLabels,
 } from './measure';
 
-/** Together, they are the core path and the labs with an empty fetch (8) and two leaders (30). */
-export const mainLabs = [1, 6, 8, 9, 30];
-export const furtherLabs = [2, 3, 4, 5, 7, 19, 43];
 export const laptop = { viewport: { width: 1366, height: 768 } };
 export const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readCall } from '../../../../src/cli/readCall';
 import { kindOf, openCommands } from '../../../../src/features/course/drills/playing/moves';
+import { everyNth, oneInTurn } from '../../../long';
 import { projectFolder } from '../../../process/sandbox';
 import { namesIn } from '../../../projectFiles';
 import { terminalFolder } from '../../advice/explain/terminalFolder';
@@ -79,9 +80,12 @@ test('each open command is tried', () => {
 });
 
 /** @param start begins the drill in an empty folder */
-async function leaksAfter(start: (folder: ReturnType<typeof terminalFolder>) => Promise<unknown>): Promise<string[]> {
+async function leaksAfter(
+  turn: number,
+  start: (folder: ReturnType<typeof terminalFolder>) => Promise<unknown>,
+): Promise<string[]> {
   const leaks: string[] = [];
-  for (const options of [onTerminal, onRequest]) {
+  for (const options of oneInTurn(turn, [onTerminal, onRequest])) {
     const folder = terminalFolder();
     await start(folder);
     for (const line of [...toolCommands, ...ownCommands]) leaks.push(...leaksIn(line, await folder.run(line, options)));
@@ -89,12 +93,12 @@ async function leaksAfter(start: (folder: ReturnType<typeof terminalFolder>) => 
   return leaks;
 }
 
-test.each(drillNumbers)('no open command names the cause of drill %i', async (number) => {
-  expect(await leaksAfter(({ succeed }) => succeed(`kafka-lab drill start ${number} --seed 5`))).toEqual([]);
+test.each(everyNth(3, drillNumbers))('no open command names the cause of drill %i', async (number) => {
+  expect(await leaksAfter(number, ({ succeed }) => succeed(`kafka-lab drill start ${number} --seed 5`))).toEqual([]);
 });
 
 test('no open command names the slow follower of a drill in an exam', async () => {
-  const leaks = await leaksAfter(async ({ write, succeed }) => {
+  const leaks = await leaksAfter(0, async ({ write, succeed }) => {
     write('exam.yaml', 'id: own', 'title: An exam', 'seed: 5', 'tasks:', '  - drill: 1');
     await succeed('kafka-lab exam start exam.yaml');
     await succeed('kafka-lab drill apps');

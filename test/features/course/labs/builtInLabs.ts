@@ -17,17 +17,19 @@ export const originals = files.filter((name) => !translations.includes(name));
 export const sampleFiles = ['06-falling-behind.md', '06-falling-behind.ko.md', '12-controller-in-zookeeper.md'];
 
 /** Defines a test for each file. `lab lint` runs the lab, its checks and hints, and the detours. */
-export function testLint(names: readonly string[], { showsEveryVariant = false } = {}): void {
+export function testLint(names: readonly string[], { showsEveryStep = false } = {}): void {
   const sandbox = new Sandbox();
   afterAll(() => sandbox.remove());
 
-  test.each(names)('%s works as written, and its cluster can be shown after each step', (name) => {
+  test.each(names)('%s works as written, and its cluster can be shown', (name) => {
     const steps = join(sandbox.folder, name);
     const answer = sandbox.run(['kafka-lab', 'lab', 'lint', join(labsFolder, name)], { STEPS_FOLDER: steps });
     expect(answer).toMatchObject({ stderr: '', exitCode: 0 });
     if (translations.includes(name)) return;
-    const scenarios = pathsIn(steps).slice(showsEveryVariant ? 0 : -1);
-    for (const home of withDifferentClusters(scenarios.flatMap(pathsIn))) expectToBeShown(sandbox, home);
+    const scenarios = pathsIn(steps).slice(showsEveryStep ? 0 : -1);
+    const homes = [...withDifferentClusters(scenarios.flatMap(pathsIn))];
+    // A lab has most trouble in its middle. property/commands shows random clusters too.
+    for (const home of showsEveryStep ? homes : [homes[homes.length >> 1]!]) expectToBeShown(sandbox, home);
     rmSync(steps, { recursive: true });
   });
 }

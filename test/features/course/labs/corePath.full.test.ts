@@ -10,6 +10,7 @@ import { Sandbox } from '../../../../src/features/course/labs/running/sandbox';
 import { commandsIn, failedCheck, runAll, solutionOf } from '../../../../src/features/course/labs/running/solutions';
 import { Output } from '../../../../src/host/terminal/output';
 import { withSession } from '../../../../src/storage/sessions/openSessions';
+import { oneInTurn } from '../../../long';
 import { projectFolder } from '../../../process/sandbox';
 import { labsFolder } from './builtInLabs';
 
@@ -53,29 +54,31 @@ describe.each(core)('lab %i', (number) => {
     expect(Math.min(task.hints.length, task.checks.length)).toBeGreaterThan(0);
   });
 
-  test.each(scenariosOf(lab))('$profile: a step passes without an option only with the same outcome', (scenario) =>
-    Sandbox.use(host, async (sandbox) => {
-      sandbox.createCluster(lab.frontMatter, scenario.profile);
-      const showsAcks = lab.steps.some((step) => solutionOf(step, scenario).join().includes('kafka-lab ledger'));
-      const readOutcome = () => sandbox.read((view) => outcomeOf(view, showsAcks));
-      await runAll(sandbox, lab.frontMatter.variants[0]);
-      for (const step of lab.steps) {
-        await runAll(sandbox, step.setup);
-        const commands = solutionOf(step, scenario);
-        const restoreBeginning = checkpointWithFiles(sandbox, 'begin');
-        await runAll(sandbox, commands);
-        const outcome = readOutcome();
-        const restoreEnd = checkpointWithFiles(sandbox, 'end');
-        for (const [index, command] of commands.entries()) {
-          for (const [option] of command.matchAll(/ --\S+(?: [^-\s]\S*)?/g)) {
-            restoreBeginning();
-            await runAll(sandbox, commands.with(index, command.replace(option, '')));
-            if (failedCheck(sandbox, step)) continue;
-            expect.soft(readOutcome(), `step ${step.number} without${option}`).toEqual(outcome);
+  test.each(oneInTurn(number, scenariosOf(lab)))(
+    '$profile: a step passes without an option only with the same outcome',
+    (scenario) =>
+      Sandbox.use(host, async (sandbox) => {
+        sandbox.createCluster(lab.frontMatter, scenario.profile);
+        const showsAcks = lab.steps.some((step) => solutionOf(step, scenario).join().includes('kafka-lab ledger'));
+        const readOutcome = () => sandbox.read((view) => outcomeOf(view, showsAcks));
+        await runAll(sandbox, lab.frontMatter.variants[0]);
+        for (const step of lab.steps) {
+          await runAll(sandbox, step.setup);
+          const commands = solutionOf(step, scenario);
+          const restoreBeginning = checkpointWithFiles(sandbox, 'begin');
+          await runAll(sandbox, commands);
+          const outcome = readOutcome();
+          const restoreEnd = checkpointWithFiles(sandbox, 'end');
+          for (const [index, command] of commands.entries()) {
+            for (const [option] of command.matchAll(/ --\S+(?: [^-\s]\S*)?/g)) {
+              restoreBeginning();
+              await runAll(sandbox, commands.with(index, command.replace(option, '')));
+              if (failedCheck(sandbox, step)) continue;
+              expect.soft(readOutcome(), `step ${step.number} without${option}`).toEqual(outcome);
+            }
           }
+          restoreEnd();
         }
-        restoreEnd();
-      }
-    }),
+      }),
   );
 });

@@ -13,10 +13,12 @@ test('each exercise has an id of its own, a hint, a reason, and a translation wi
   for (const { id, exercise } of files) expect(placeholdersIn(exercise.ko), id).toEqual(placeholdersIn(exercise));
 });
 
-// A short run plays the oldest and the newest release of each exercise.
-test.each(files)('$id passes lint', async ({ text, exercise: { profiles } }) => {
+// In a short run, the exercises take turns with their oldest and their newest release.
+test.each(files)('$id passes lint', async (file) => {
+  const { text, exercise } = file;
+  const { profiles } = exercise;
   const { write, succeed } = terminalFolder();
-  const played = isLong ? profiles : [...new Set([profiles[0], profiles.at(-1)])];
+  const played = isLong ? profiles : [profiles.at(files.indexOf(file) % 2 === 0 ? 0 : -1)];
   write('exercise.yaml', text.replace(/^profiles: .*$/m, ''), `profiles: [${played}]`);
   expect((await succeed('kafka-lab lab lint exercise.yaml --yes')).out).toBe('ok exercise.yaml\n');
 });

@@ -1,16 +1,19 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { inBash, inRunbook, newCluster, newSandbox, outputInFourWays } from './fourWays';
+import { everyNth } from '../../../long';
+import { inBash, inRunbook, newCluster, newSandbox, outputInBothShells, outputInFourWays } from './fourWays';
 
 const scripts = readFileSync(join(import.meta.dirname, 'operatorScripts.txt'), 'utf8')
   .trimEnd()
   .split('\n\n');
+const inAllWays = everyNth(5, scripts);
 
 test.each(scripts.map((script) => [script.slice('# '.length, script.indexOf('\n')), script]))(
   '%s',
   async (_, script) => {
-    expect(await outputInFourWays(script)).toMatchSnapshot();
+    const run = inAllWays.includes(script) ? outputInFourWays : outputInBothShells;
+    expect(await run(script)).toMatchSnapshot();
   },
 );
 

@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { builtPackage } from '../../../builtPackage.mjs';
@@ -41,22 +41,26 @@ export function inRunbook(script: string, { options = '', start = init } = {}): 
   return Array.from(readFileSync(file, 'utf8').matchAll(/^(.*)¶$/gm), ([, line]) => `${line}\n`).join('');
 }
 
-/** Runs a script on the topic `pay` in all four ways, expects the same bytes, and returns them. */
-export async function outputInFourWays(text: string): Promise<string> {
-  const script = `B='--bootstrap-server localhost:9094'\n${text}`;
-  const result = await (await newCluster()).shell(script);
+const withServer = (text: string): string => `B='--bootstrap-server localhost:9094'\n${text}`;
+
+/** Runs a script on the topic `pay` in the built-in shell and in bash, expects the same bytes, and returns them. */
+export async function outputInBothShells(text: string): Promise<string> {
+  const result = await (await newCluster()).shell(withServer(text));
   expect(result).toMatchObject({ stderr: '', exitCode: 0 });
-  expect(inRunbook(script), 'a runbook').toBe(result.stdout);
-
   const sandbox = newSandbox();
-  const folder = join(sandbox.folder, 'env');
-  mkdirSync(folder);
-  expect(inBash(await newCluster(), script, folder), 'cluster.env').toEqual(result);
-
   for (const command of [init, create]) sandbox.run(command);
-  writeFileSync(join(sandbox.folder, 'job.sh'), script);
+  writeFileSync(join(sandbox.folder, 'job.sh'), withServer(text));
   expect(sandbox.shell('kafka-lab shell job.sh', computer), 'kafka-lab shell').toEqual(result);
   return result.stdout;
+}
+
+/** Also takes the second way into each shell: a runbook, and `cluster.env`, where each tool is a process. */
+export async function outputInFourWays(text: string): Promise<string> {
+  const stdout = await outputInBothShells(text);
+  expect(inRunbook(withServer(text)), 'a runbook').toBe(stdout);
+  const answer = inBash(await newCluster(), withServer(text), newSandbox().folder);
+  expect(answer, 'cluster.env').toEqual({ stdout, stderr: '', exitCode: 0 });
+  return stdout;
 }
 
 /** The output of a script in `kafka-lab shell` without bash, as on Windows. */

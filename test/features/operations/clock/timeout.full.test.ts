@@ -2,25 +2,34 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { realTimeNote } from '../../../../src/base/text/realTimeNote';
+import { everyNth } from '../../../long';
 import { hasScript } from '../../../machine';
-import { inBash, inRunbook, newCluster, newSandbox, outputInFourWays, withoutBash } from './fourWays';
+import {
+  inBash,
+  inRunbook,
+  newCluster,
+  newSandbox,
+  outputInBothShells,
+  outputInFourWays,
+  withoutBash,
+} from './fourWays';
 
 const server = '--bootstrap-server localhost:9094';
 const start = `B='${server}'; at() { echo "$? at $(date +%T)"; }\n`;
 const note = `${realTimeNote('en')}\n`;
 const scripts = readFileSync(join(import.meta.dirname, 'timeoutScripts.txt'), 'utf8')
   .trimEnd()
-  .split('\n\n');
+  .split('\n\n')
+  .map((script) => [script.slice('# '.length, script.indexOf('\n')), start + script]);
+const inAllWays = everyNth(7, scripts).map(([title]) => title);
 
-test.each(scripts.map((script) => [script.slice('# '.length, script.indexOf('\n')), start + script]))(
-  'timeout: %s',
-  async (title, script) => {
-    const stdout = await outputInFourWays(script);
-    expect(stdout).toMatchSnapshot();
-    // That shell waits for input in real time.
-    expect(withoutBash(script)).toMatchObject({ stdout, stderr: title.includes('input') ? note : '' });
-  },
-);
+test.each(scripts)('timeout: %s', async (title, script) => {
+  const stdout = await (inAllWays.includes(title) ? outputInFourWays : outputInBothShells)(script);
+  expect(stdout).toMatchSnapshot();
+  if (!inAllWays.includes(title) && !title.includes('input')) return;
+  // That shell waits for input in real time.
+  expect(withoutBash(script)).toMatchObject({ stdout, stderr: title.includes('input') ? note : '' });
+});
 
 test.each([
   ['timeout 0.3 /bin/sleep 900', '124', note],

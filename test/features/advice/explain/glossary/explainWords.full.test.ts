@@ -2,6 +2,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { configNames } from '../../../../../src/features/advice/explain/glossary/configFacts';
 import { findName, findTerms, readTable } from '../../../../../src/features/advice/explain/glossary/entries';
 import { ReplayShell } from '../../../../conformance/replayShell';
+import { oneInTurn } from '../../../../long';
 import { projectFolder } from '../../../../process/sandbox';
 import { testedProfiles } from '../../../../testedProfiles';
 
@@ -10,6 +11,12 @@ import { testedProfiles } from '../../../../testedProfiles';
  * in this order. `also` has other names of the term, `more` has related names, and `ko` is the Korean version.
  */
 const words = readTable(projectFolder, 'words');
+
+const profilesOf = ({ profiles }, turn: number) =>
+  oneInTurn(
+    turn,
+    testedProfiles.filter((each) => profiles?.includes(each) ?? true),
+  );
 
 describe.each(testedProfiles)('%s', (profile) => {
   const shell = new ReplayShell();
@@ -20,7 +27,7 @@ describe.each(testedProfiles)('%s', (profile) => {
     return [...out, ...err].join('\n');
   };
 
-  it.each(words.filter((each) => each.profiles?.includes(profile) ?? true))(
+  it.each(words.filter((each, turn) => profilesOf(each, turn).includes(profile)))(
     '$word: its example commands succeed, print the expected texts, and leave all brokers running',
     async ({ word, shows }) => {
       await run(`kafka-lab init --force --seed 7 --profile ${profile}`);

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { oneInTurn } from '../../../../long';
 import { oneLine, shellIn, TypedShell } from '../verdict/prompt';
 import { ScreenFollower } from './screenFollower';
 
@@ -47,17 +48,17 @@ describe('a learner who follows only the screen reaches the end of lab 45', () =
     for (const state of states) statesThatFinish.add(state);
   }
 
-  const cases = [1, 2, 3, 4, 5].flatMap((step) =>
-    [...Object.keys(damages), ...Object.keys(blemishes)].map((way) => [way, step] as const),
+  const cases = [...Object.keys(damages), ...Object.keys(blemishes)].flatMap((way, turn) =>
+    oneInTurn(turn, [1, 2, 3, 4, 5]).map((step) => [way, step] as const),
   );
 
-  test.each(cases)('with each file %s in step %i', { timeout: 600_000 }, async (way, step) => {
+  test.each(cases)('with a file %s in step %i', { timeout: 600_000 }, async (way, step) => {
     const shell = await TypedShell.open();
     shell.answer = '1';
     await shell.typeAll('kafka-lab lab start 45', `kafka-lab lab goto ${step}`);
     const restore = shell.checkpoint();
     // A blemish stays until the end, so one walk tries it in the files of all brokers.
-    const groups = way in damages ? brokerFiles.map((file) => [file]) : [brokerFiles];
+    const groups = way in damages ? oneInTurn(step, brokerFiles).map((file) => [file]) : [brokerFiles];
     for (const group of [...groups, ['plan.json']]) {
       restore();
       const learner = new ScreenFollower(shell);

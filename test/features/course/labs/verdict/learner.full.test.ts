@@ -2,13 +2,10 @@ import { expect, test } from 'vitest';
 import { newTally, takeLab } from './learner';
 import { TypedShell } from './prompt';
 
-test.each([
-  ['9', 'en'],
-  ['44', 'en'],
-  ['7', 'ko'],
-])('each way and slip in lab %s (%s) gets its verdict', async (lab, language) => {
+// learner.long takes every lab in both languages.
+test('each way and slip in lab 7 gets its verdict in Korean', async () => {
   const tally = newTally();
-  await takeLab(lab, language, tally);
+  await takeLab('7', 'ko', tally);
   expect([...tally.missed, ...tally.falseAlarms]).toEqual([]);
   expect(tally.otherWays).toBeGreaterThan(5);
   expect(tally.remarks).toBeGreaterThan(10);
