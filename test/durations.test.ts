@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { unitsOf, shardsOf, storeDurations } from './durations.mts';
+import { shardsOf, storeDurations, unitsOf } from './durations.mts';
 
 test('shards get about the same work, whatever the order of the files', () => {
   const units = { a: 60, b: 30, c: 20, d: 5, e: 5 };

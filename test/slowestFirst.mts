@@ -1,6 +1,6 @@
 import { relative } from 'node:path';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { unitsOf, shardsOf } from './durations.mts';
+import { shardsOf, unitsOf } from './durations.mts';
 
 /** Orders and splits the test files by their stored durations. */
 export class SlowestFirst extends BaseSequencer {
