@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runJavaScript, tokensOf, vitestArgv } from '../docs/pageExamples';
@@ -9,10 +9,21 @@ import { namesIn } from '../projectFiles';
 
 const pageOf = (guide: string): string => `test/released/programs/${guide}.md`;
 
-const blocksOf = (guide: string, wanted: string): string[] =>
-  tokensOf(pageOf(guide))
+const blocksIn = (page: string, wanted: string): string[] =>
+  tokensOf(page)
     .filter(({ lang }) => lang === wanted)
     .map(({ text }) => `${text}\n`);
+
+const blocksOf = (guide: string, wanted: string): string[] => blocksIn(pageOf(guide), wanted);
+
+/** test/docs runs the programs of today's guides. So only those that a guide no longer has need to run here. */
+function hasChanged(guide: string, ...languages: string[]): boolean {
+  const today = guide === 'readme' ? 'README.md' : `docs/guide/${guide}.md`;
+  if (!existsSync(join(projectFolder, today))) return true;
+  return languages.some((language) => blocksOf(guide, language).join('') !== blocksIn(today, language).join(''));
+}
+
+const ifChanged = (guide: string, ...languages: string[]) => (hasChanged(guide, ...languages) ? [guide] : []);
 
 function runWith(files: Readonly<Record<string, string>>, line: string): Answer {
   const sandbox = newSandbox();
@@ -20,27 +31,43 @@ function runWith(files: Readonly<Record<string, string>>, line: string): Answer 
   return sandbox.shell(`hash kafka-lab; ${line}`, { TMPDIR: sandbox.folder });
 }
 
-test.each([
-  ['readme', 1],
-  ['testing', 5],
-  ['failure-under-load', 3],
-])('the JavaScript tests of %s pass', (guide, numPassedTests) => {
-  const files = {
-    'rolling-restart.sh': blocksOf(guide, 'bash').join(''),
-    'a.test.mjs': blocksOf(guide, 'js').join(''),
-  };
-  const report = runJavaScript(newSandbox(), pageOf(guide), 'a.test.mjs', vitestArgv, files);
-  expect(JSON.parse(report)).toMatchObject({ numPassedTests, numFailedTests: 0 });
-});
+const testCounts = Object.entries({ readme: 1, testing: 5, 'failure-under-load': 3 });
 
-test("the README's script sees the failover", () => {
-  const { stdout, stderr, exitCode } = runWith({ 'crash.sh': blocksOf('readme', 'sh')[0]! }, 'sh -e crash.sh');
+test.each(testCounts.filter(([guide]) => hasChanged(guide, 'js', 'bash')))(
+  'the JavaScript tests of %s pass',
+  (guide, numPassedTests) => {
+    const files = {
+      'rolling-restart.sh': blocksOf(guide, 'bash').join(''),
+      'a.test.mjs': blocksOf(guide, 'js').join(''),
+    };
+    const report = runJavaScript(newSandbox(), pageOf(guide), 'a.test.mjs', vitestArgv, files);
+    expect(JSON.parse(report)).toMatchObject({ numPassedTests, numFailedTests: 0 });
+  },
+);
+
+test("the README's script is a test that sees the failover", () => {
+  const lines = 'set -e; kafka-lab test crash.sh --update >said; cat crash.golden; kafka-lab test crash.sh >said';
+  const { stdout, stderr, exitCode } = runWith({ 'crash.sh': blocksOf('readme', 'sh')[0]! }, lines);
   expect([stdout.match(/Leader: \d/g), stderr, exitCode]).toEqual([['Leader: 1', 'Leader: 2'], '', 0]);
 });
 
-test('a plain script sees the failover', () => {
-  const answer = runWith({ 'crash.sh': blocksOf('scripts', 'sh')[0]! }, 'kafka-lab shell crash.sh');
-  expect(answer).toEqual({ stdout: 'Created topic pay.\nBroker 2 has taken over.\n', stderr: '', exitCode: 0 });
+const [script, firstTest, variations, exporting, toLab, inOwnShell, standIn] = blocksOf('scripts', 'sh');
+const golden = blocksOf('scripts', 'text')[0]!;
+
+test('a golden file still matches, also in the workflow, and its script becomes a lab', () => {
+  const workflow = blocksOf('scripts', 'yaml')[0]!.match(/(?<=run: )kafka-lab .*/g)!;
+  const lines = `set -e; mkdir labs; cp crash.* labs
+    { ${workflow.join('\n')}\n${firstTest}${variations}${toLab}} >said; cat crash.golden`;
+  const answer = runWith({ 'crash.sh': script!, 'crash.golden': golden }, lines);
+  expect(answer).toEqual({ stdout: golden, stderr: '', exitCode: 0 });
+});
+
+test("the script prints the same in the user's own shell", () => {
+  expect(runWith({ 'crash.sh': script! }, inOwnShell!)).toEqual({ stdout: golden, stderr: '', exitCode: 0 });
+});
+
+test('typed commands become a test', () => {
+  expect(runWith({}, `set -e\n${exporting}`)).toMatchObject({ stderr: '', exitCode: 0 });
 });
 
 test('a lab still passes lint', () => {
@@ -49,12 +76,6 @@ test('a lab still passes lint', () => {
     'kafka-lab lab lint crash.md --yes --strict',
   );
   expect(answer).toEqual({ stdout: 'ok crash.md\n', stderr: '', exitCode: 0 });
-});
-
-test('a golden file still matches', () => {
-  const [, script, line] = blocksOf('scripts', 'sh');
-  const files = { 'failover.sh': script!, 'failover.golden': blocksOf('scripts', 'text')[0]! };
-  expect(runWith(files, line!)).toEqual({ stdout: '', stderr: '', exitCode: 0 });
 });
 
 test.runIf(hasBats)('the bats file passes', () => {
@@ -68,7 +89,7 @@ const withoutOwnSentences = (runbook: string): string =>
 
 const runbooks = namesIn(join(projectFolder, 'test/released/programs'))
   .map((name) => name.replace('.md', ''))
-  .filter((guide) => blocksOf(guide, 'console').length > 0);
+  .filter((guide) => hasChanged(guide, 'console'));
 
 test.each(runbooks)('the console blocks of %s give the same results as a runbook', (guide) => {
   const sandbox = newSandbox();
@@ -82,20 +103,32 @@ test.each(runbooks)('the console blocks of %s give the same results as a runbook
   expect(withoutOwnSentences(readFileSync(path, 'utf8'))).toBe(withoutOwnSentences(text));
 });
 
+const changedQuickstarts = blocksOf('follow-a-course', 'sh').filter(
+  (lines) => !blocksIn('docs/guide/follow-a-course.md', 'sh').includes(lines),
+);
+
+test.each(changedQuickstarts)('the changed example %# of follow-a-course works', (lines) => {
+  const answer = runWith({ 'course.sh': `set -e\n${lines}` }, 'KAFKA_LAB_HOME= kafka-lab shell course.sh');
+  expect(answer, answer.stderr).toMatchObject({ stdout: expect.stringContaining('Created topic'), exitCode: 0 });
+});
+
 test("a user's stand-in for ssh comes before the one that refuses", () => {
   const start = 'eval "$(kafka-lab env --clock)"; kafka-lab init --seed 7 --quiet';
   const check = '[ "$(command -v ssh)" = "$PWD/stand-ins/ssh" ]';
   const calls = "stand-ins/ssh kafka2 sudo systemctl stop kafka && kafka-lab assert 'broker 2 stopped'";
-  const answer = runWith({}, `${start}\n${blocksOf('scripts', 'sh')[3]}${check} && ${calls}`);
+  const answer = runWith({}, `${start}\n${standIn}${check} && ${calls}`);
   expect(answer).toMatchObject({ stderr: '', exitCode: 0 });
 });
 
-test('a writer in bash loses nothing when its leader is killed', () => {
-  const { stdout, stderr } = runWith({}, blocksOf('failure-under-load', 'bash')[0]!);
-  expect(stdout).toMatch(/acknowledged: \d{3,}, failed: [1-9]\d*\nlost: 0, doubled: 0\n$/);
-  expect(stderr).toBe('');
-});
+test.each(ifChanged('failure-under-load', 'bash'))(
+  'the writer of %s loses nothing when its leader is killed',
+  (guide) => {
+    const { stdout, stderr } = runWith({}, blocksOf(guide, 'bash')[0]!);
+    expect(stdout).toMatch(/acknowledged: \d{3,}, failed: [1-9]\d*\nlost: 0, doubled: 0\n$/);
+    expect(stderr).toBe('');
+  },
+);
 
-test('a producer of kafkajs finds the new leader', () => {
-  expect(runJavaScript(newSandbox(), pageOf('clients'), 'failover.mjs', ['failover.mjs'])).toContain('pay:0:2\n');
+test.each(ifChanged('clients', 'js'))('the producer of %s finds the new leader', (guide) => {
+  expect(runJavaScript(newSandbox(), pageOf(guide), 'failover.mjs', ['failover.mjs'])).toContain('pay:0:2\n');
 });
