@@ -285,6 +285,8 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'features/course/share',
     'features/waysIn/api',
     'storage/store/keptFile',
+    'features/views/changes',
+    'features/views/description',
   ],
   'features/waysIn/serve': [
     ...forCommands,
