@@ -1,5 +1,3 @@
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { Sandbox } from './sandbox';
 
@@ -11,8 +9,7 @@ afterEach(() => sandbox.remove());
 
 /** Runs the script after a first start. `round NAME` formats, starts, creates a topic, lists the topics and stops. */
 function afterFirstRound(script: string, { dir = '$PWD/data', before = '' } = {}): string {
-  writeFileSync(
-    join(sandbox.folder, 'rounds.sh'),
+  const { stdout, stderr, exitCode } = sandbox.shell(
     `set -e; mkdir home; cd home; kafka-lab init --clock manual --kafka-home --quiet; ${before}
     echo "log.dirs=${dir}" >> config/server.properties
     round() {
@@ -28,10 +25,8 @@ function afterFirstRound(script: string, { dir = '$PWD/data', before = '' } = {}
       kafka-topics --bootstrap-server localhost:9092 --list; kafka-server-stop
     }
     round first > /dev/null; ${script}`,
+    { KAFKA_LAB_HOME: '', XDG_DATA_HOME: sandbox.folder },
   );
-  // `kafka-lab shell` runs the tools in one process, which is faster.
-  const environment = { KAFKA_LAB_HOME: '', XDG_DATA_HOME: sandbox.folder };
-  const { stdout, stderr, exitCode } = sandbox.shell('kafka-lab shell rounds.sh', environment);
   expect(exitCode, stderr).toBe(0);
   return stdout;
 }
