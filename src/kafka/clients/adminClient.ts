@@ -173,7 +173,7 @@ export class AdminClient {
     if (!this.isConnected && limitMs < firstConnectionMs) throw timeoutError('noNodeTimeout');
     for (let retries = 0; ; retries++) {
       const leftMs = deadline.leftMs;
-      const bootstrapNode = yield* connectToAny(this.identity, leftMs);
+      const bootstrapNode = (yield* this.openConnection()) ?? (yield* connectToAny(this.identity, leftMs));
       if (!bootstrapNode) throw timeoutError('noNodeTimeout');
       this.isConnected = true;
       if (!this.firstMetadata && !this.usesControllers) yield* this.checkBroker(bootstrapNode, leftMs);
@@ -195,6 +195,20 @@ export class AdminClient {
     }
   }
 
+  /** Kafka's client keeps its connection from call to call, so it warns only once of a server that is down. */
+  private *openConnection(): Waiting<NodeConnection | undefined> {
+    for (const address of this.isConnected ? this.identity.addresses : []) {
+      const connection = yield* this.connectSilently(address);
+      if (connection) return connection;
+    }
+    return undefined;
+  }
+
+  private *connectSilently(address: Address): Waiting<NodeConnection | undefined> {
+    const connection = this.environment.network.connect(address);
+    return connection && (yield* isAnswering(this.identity, connection)) ? connection : undefined;
+  }
+
   /** The pause before the next attempt of a call, ms. `settings.backoffMs` has the first and the longest pause. */
   backoffMs(retries: number): number {
     return exponentialBackoffMs(...this.settings.backoffMs, retries);
@@ -208,8 +222,7 @@ export class AdminClient {
   }
 
   *canReach(address: Address): Waiting<boolean> {
-    const connection = this.environment.network.connect(address);
-    return connection !== undefined && (yield* isAnswering(this.identity, connection));
+    return (yield* this.connectSilently(address)) !== undefined;
   }
 
   /** Connects to the active controller or to broker `nodeId`, if the call needs one. Undefined after a disconnect. */
