@@ -179,6 +179,8 @@ export const oldEffects = {
   checksMisjudgeHealth: '2.0.0',
   /** A broker finds the active controller, whichever controllers its settings name. */
   brokerFindsAnyController: '2.0.0',
+  /** A new broker finds the active controller, and a broker of any release keeps asking its last leader. */
+  brokerFindsUnlistedController: '3.0.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

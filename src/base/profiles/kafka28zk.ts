@@ -51,6 +51,7 @@ export const kafka28zk: Profile = {
   pausesAfterLastShutdownAttempt: true,
   raisesHighWatermarkOnShrink: false, // After the ISR shrinks, the high watermark moves only with the next write.
   skipsMarkersOfLeaderlessPartitions: false, // A partition without a leader gets a transaction's end marker later.
+  keepsAskingLastLeader: false, // A broker that has lost the quorum's leader asks only its bootstrap servers.
   hasDeleteHorizon: false, // The age of the segments decides when tombstones are removed (before KIP-534).
   isrOrder: 'scala-set', // An ISR that a leader changes has the iteration order of a Scala Set.
   metaPropertiesVersion: 0,

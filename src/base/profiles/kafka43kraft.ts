@@ -17,6 +17,7 @@ export const kafka43kraft: Profile = {
   acceptsCommitsWithOldEpoch: true,
   // A transaction coordinator sends no end marker to a partition without a leader, so the transaction hangs there.
   skipsMarkersOfLeaderlessPartitions: true,
+  keepsAskingLastLeader: true, // A broker finds the quorum again when its last leader returns.
   electionWinner: 'lowest-id', // The controller with the lowest id becomes the quorum's leader.
   isrOrder: 'java-hash-set', // When a leader changes an ISR, the ids get the order of a java.util.HashSet.
   // Only the added replicas must be in sync, unless the reassignment lowers the replication factor.

@@ -42,6 +42,8 @@ export interface Profile {
    * there (KRaftMetadataCache.getPartitionLeaderEndpoint, 4.3).
    */
   readonly skipsMarkersOfLeaderlessPartitions: boolean;
+  /** KAFKA-19354 (4.2): after a fetch has timed out, a broker asks its last leader and its bootstrap servers. */
+  readonly keepsAskingLastLeader: boolean;
   /**
    * KIP-534: compaction stores in a batch the time at which its tombstones expire. It also keeps at least the header of
    * the last batch that it cleans. If false, the age of the segments decides when tombstones are removed.

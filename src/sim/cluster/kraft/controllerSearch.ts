@@ -12,6 +12,8 @@ import type { ClusterView, Turn } from '../../model/turn';
 import { controllerIdsAt } from '../containers/connectionProblems';
 import { hasQuorum, voters } from './quorum';
 
+type Search = FaultOf<'unfound-controller'>;
+
 const bootstrapConfig = 'controller.quorum.bootstrap.servers';
 
 /**
@@ -23,22 +25,46 @@ export function updateControllerSearches(turn: Turn, hasElection: boolean): void
   const searches = turn
     .faults()
     .map(parseFault)
-    .filter((fault): fault is FaultOf<'unfound-controller'> => fault.kind === 'unfound-controller');
+    .filter((fault): fault is Search => fault.kind === 'unfound-controller');
   const activeId = turn.activeController().id;
-  const isRunning = (id: number) => turn.node(id)?.process === 'running';
   for (const search of searches) if (!turn.node(search.broker)) turn.emit(faultRecord(search, null));
   if (!hasQuorum(turn)) return;
   for (const broker of turn.nodes().filter(({ role }) => role === 'broker')) {
     const search = searches.find((each) => each.broker === broker.id);
     const hasAddress = staticVotersOf(turn, broker)?.includes(activeId) ?? true;
-    const mayBeLost = !hasAddress || ((hasElection || search) && !askedControllers(turn, broker).some(isRunning));
-    const lastLeader = mayBeLost ? (search?.lastLeader ?? previousLeader(turn)) : noLeader;
-    // The broker also keeps asking the last leader that it knows.
-    const isLost = !hasAddress || (lastLeader !== noLeader && !isRunning(lastLeader));
+    const isLost = !hasAddress || findsNoLeader(turn, broker, search, hasElection);
     if (search && !isLost) turn.emit(faultRecord(search, null));
-    if (!search && isLost)
+    if (!search && isLost) {
+      const lastLeader = isNew(turn, broker) ? noLeader : previousLeader(turn).id;
       turn.emit(faultRecord({ kind: 'unfound-controller', broker: broker.id, lastLeader }, turn.nowMs));
+    }
   }
+}
+
+/** @param search undefined if the broker has had no reason to search so far */
+function findsNoLeader(
+  view: ClusterView,
+  broker: ClusterNode,
+  search: Search | undefined,
+  hasElection: boolean,
+): boolean {
+  if (!hasElection && !search && !isNew(view, broker)) return false;
+  const isRunning = (id: number) => view.node(id)?.process === 'running';
+  const asked = askedControllers(view, broker);
+  if (asked.some(isRunning)) return false;
+  // An address without any controller is a fault of its own.
+  if (isNew(view, broker)) return asked.length > 0;
+  const last = search ? { id: search.lastLeader, sinceMs: 0 } : previousLeader(view);
+  if (last.id === noLeader) return false;
+  if (!isRunning(last.id)) return true;
+  if (view.profile.keepsAskingLastLeader || hasOldEffect(view, 'brokerFindsUnlistedController')) return false;
+  // Once a fetch from that leader has timed out, only a restart lets the broker try it again.
+  return view.node(last.id)!.processSinceMs > Math.max(last.sinceMs, broker.processSinceMs);
+}
+
+/** A broker that has never registered knows no leader (KafkaRaftClient.pollUnattachedCommon). */
+function isNew(view: ClusterView, broker: ClusterNode): boolean {
+  return broker.brokerEpoch < 0 && !hasOldEffect(view, 'brokerFindsUnlistedController');
 }
 
 /** The brokers that can lose the active controller although the quorum works, because they name too few voters. */
@@ -72,11 +98,12 @@ function askedControllers(view: ClusterView, broker: ClusterNode): readonly numb
   return controllers.filter((node) => ports.includes(controllerPort(node))).map(({ id }) => id);
 }
 
-/** The leader before the last election. It may be the present one. */
-function previousLeader(view: ClusterView): number {
-  const leaders: number[] = [];
+/** The leader before the last election, and the time of its own. It may be the present one. */
+function previousLeader(view: ClusterView): { readonly id: number; readonly sinceMs: number } {
+  const leaders: { id: number; sinceMs: number }[] = [];
   for (const { record } of view.history(['ControllerChangeRecord'])) {
-    if (record.type === 'ControllerChangeRecord' && record.controllerId !== noLeader) leaders.push(record.controllerId);
+    if (record.type === 'ControllerChangeRecord' && record.controllerId !== noLeader)
+      leaders.push({ id: record.controllerId, sinceMs: record.sinceMs });
   }
-  return leaders.at(-2) ?? noLeader;
+  return leaders.at(-2) ?? { id: noLeader, sinceMs: 0 };
 }

@@ -46,6 +46,28 @@ describe('a broker that names only one controller', () => {
     expect(await isrAfter('kafka-lab controller stop 102', aMinute)).toBe('1,2,4');
   });
 
+  test.each([
+    ['4.1-kraft', '1,2'],
+    ['4.3-kraft', '1,2,4'],
+  ])('asks its last leader again only since 4.2: %s has the ISR %s', async (profile, isr) => {
+    const { isrAfter } = await clusterWith(bootstrapServers(second), `--dynamic-quorum --profile ${profile}`);
+    const outage = ['kafka-lab controller stop 102', 'kafka-lab controller kill 101', aMinute];
+    expect(await isrAfter(...outage, 'kafka-lab controller start 101', aMinute)).toBe(isr);
+    expect(await isrAfter('kafka-lab controller start 102', aMinute)).toBe('1,2,4');
+  });
+
+  test('does not join while that one is stopped, and exits after a minute', async () => {
+    const user = new User();
+    user.write('b4', brokerFile(bootstrapServers(second)));
+    const id = await user.ok('kafka-lab init --seed 7 --dynamic-quorum', `kafka-cluster cluster-id ${server}`);
+    await user.ok('kafka-lab controller stop 102', `kafka-storage format -t ${/ID: (\S+)/.exec(id)![1]} -c b4`);
+    const start = 'kafka-server-start -daemon b4';
+    const fourth = async (...lines: string[]) =>
+      JSON.parse(await user.ok(...lines, 'kafka-lab broker list --format json')).data.at(-1);
+    expect(await fourth(start, aMinute, aMinute)).toMatchObject({ id: 4, process: 'stopped' });
+    expect(await fourth('kafka-lab controller start 102', start, aMinute)).toMatchObject({ id: 4, state: 'alive' });
+  });
+
   test('makes the tolerance unknown', async () => {
     const { user } = await clusterWith(bootstrapServers(first));
     const { exitCode, stdout } = await user.run('kafka-lab tolerance t --require 1');
