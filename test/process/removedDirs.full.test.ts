@@ -71,3 +71,20 @@ test('a directory with other files, or outside the folder, gets no marker', () =
   const place = { dir: 'data,../outside,link/data', before: 'mkdir data ../far; touch data/real; ln -s ../far link' };
   expect(afterFirstRound('find .. -name kafka-lab.txt; rm -r data; round a', place)).toBe('a\nfirst\n');
 });
+
+test('with ZooKeeper, a start after rm finds the disks empty', () => {
+  const { stdout, stderr, exitCode } = sandbox.shell(
+    `set -e; kafka-lab init --clock manual --kafka-home --profile 3.9-zk --quiet
+    echo log.dirs=data/kafka >> config/server.properties; echo "dataDir=$PWD/data/zk" >> config/zookeeper.properties
+    round() {
+      bin/zookeeper-server-start.sh -daemon config/zookeeper.properties
+      kafka-server-start -daemon config/server.properties
+      echo $1 | kafka-console-producer --bootstrap-server localhost:9092 --topic $1 2> /dev/null
+      kafka-get-offsets --bootstrap-server localhost:9092 | xargs
+      kafka-server-stop; bin/zookeeper-server-stop.sh
+    }
+    round a; rm -rf data/kafka; round b; rm -rf data; round c`,
+    { KAFKA_LAB_HOME: '', XDG_DATA_HOME: sandbox.folder },
+  );
+  expect([stdout, exitCode], stderr).toEqual(['a:0:1\na:0:0 b:0:1\nc:0:1\n', 0]);
+});

@@ -1,37 +1,17 @@
 import { absolutePath } from '../../../host/process/commandState';
-import { emptiedDirsMeta, withEmptiedDir } from '../../../sim/cluster/disks/emptiedDirs';
 import { namesBelow } from '../../../sim/cluster/disks/paths';
 import { diskEntry, expandOnDisks, type SimulatedDir } from '../../../sim/cluster/disks/tree';
-import {
-  normalDataDir,
-  withoutZooKeeperDir,
-  zooKeeperDirs,
-  zooKeeperDirsMeta,
-} from '../../../sim/cluster/zookeeper/dataDirs';
-import { metadataDirOf } from '../../../sim/model/logDirs';
+import { zooKeeperDirs } from '../../../sim/cluster/zookeeper/dataDirs';
 import { isZooKeeperAt, zooKeeperPort } from '../../../sim/model/ports';
 import type { ClusterView } from '../../../sim/model/turn';
-import { isZooKeeperEmptied, zooKeeperOutage } from '../../../sim/model/zooKeeperState';
-import { removeKafkaDirs } from '../../../sim/operations/disks';
-import { changeZooKeeper } from '../../../sim/operations/zooKeeper';
+import { hasCurrentDataDir, removeDirs } from '../../common/command/cluster/removeDirs';
 import { type CliContext, CliRefusal, CliUsageError, causeOf } from '../../common/command/context';
 import { localized } from '../../common/command/language';
 import { simulatedDirs } from '../../common/command/scripts/simulatedDirs';
 
 /** `kafka-lab fault lose-disk PATH...`: does to the simulated disks what `rm -rf` does to real ones. */
 export function emptyDirs(context: CliContext, typedPaths: readonly string[]): void {
-  const session = context.open();
-  const { removed, unknown } = session.change(causeOf(context), (turn) => {
-    const chosen = chooseDirs(turn, typedPaths);
-    removeKafkaDirs(turn, chosen.removed);
-    if (hasCurrentDataDir(turn, chosen.removed) && zooKeeperOutage(turn)) changeZooKeeper(turn, 'lose-disk');
-    return chosen;
-  });
-  for (const { path, node, meta } of removed) {
-    if (!meta) session.changeMeta(zooKeeperDirsMeta, (view) => withoutZooKeeperDir(view, path));
-    else if (node && metadataDirOf(node) === undefined)
-      session.changeMeta(emptiedDirsMeta, (view) => withEmptiedDir(view, node, path));
-  }
+  const { unknown } = removeDirs(context.open(), causeOf(context), (view) => chooseDirs(view, typedPaths));
   if (unknown.length > 0)
     context.err(localized(context, ['Skipped, because no simulated disk has it: {0}', unknown.join(' ')]));
 }
@@ -63,12 +43,6 @@ function chooseDirs(
       zooKeeperDirs(view).current!,
     ]);
   return { removed, unknown: typedPaths.filter((_, at) => matches[at]!.length === 0) };
-}
-
-/** Whether the directories include the one in which ZooKeeper has the cluster's znodes. */
-function hasCurrentDataDir(view: ClusterView, dirs: readonly SimulatedDir[]): boolean {
-  const { current } = zooKeeperDirs(view);
-  return !isZooKeeperEmptied(view) && dirs.some(({ path, meta }) => !meta && normalDataDir(path) === current);
 }
 
 /** The paths name the directory, one of its parents, or all that `DIR/*` matches. */

@@ -23,7 +23,7 @@ import { operatorFolderOf } from '../../../storage/locations/operatorFolder';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { lastStartOf, noteSignOfLife } from '../../../storage/sessions/foregroundNodes';
 import { closeSessions } from '../../../storage/sessions/openSessions';
-import { noticeRemovedDirs } from '../../common/command/cluster/markedDirs';
+import { markCreatedDirs, noticeRemovedDirs } from '../../common/command/cluster/markedDirs';
 import { missingMajority } from '../../common/command/cluster/missingMajority';
 import { printHintLine, showsHints } from '../../common/command/hints/hint';
 import { suggested } from '../../common/command/hints/suggestedCommand';
@@ -80,6 +80,7 @@ export async function startKafka(script: ScriptContext, start: KafkaStart): Prom
     printHint(script, ['the process of {0} has exited: {1}', file, refusal.message]);
     return isDaemon ? 0 : 1;
   }
+  if (metadataDirOf(node) === undefined) markCreatedDirs(cli, session, allDirsOf(node));
   // The next command may bring ZooKeeper back, before the broker gives up.
   if (zooKeeperOutage(session.view)) hintAtWait(script, session.view, node);
   else if (isSlow && isDaemon) leavePending(script, session, { change: 'start', ids: [node.id] });

@@ -27,6 +27,7 @@ import { changeZooKeeper, zooKeeperContainers } from '../../../sim/operations/zo
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { lastStartOf, noteSignOfLife } from '../../../storage/sessions/foregroundNodes';
 import { closeSessions } from '../../../storage/sessions/openSessions';
+import { markCreatedDirs, noticeRemovedDirs } from '../../common/command/cluster/markedDirs';
 import { takeEarlyBrokers } from './earlyBrokers';
 import { updateHomeLog, withHomeLog, zooKeeperLog } from './homeLogs';
 import { isEmptyCluster, switchCluster } from './replaceCluster';
@@ -84,12 +85,16 @@ export async function startZooKeeper(
     );
     return exit(1, ['{0} is already running', 'ZooKeeper']);
   }
+  const dataDir = normalDataDir(settings.get('dataDir')!);
+  noticeRemovedDirs(cli, script.cause, session, ({ path }) => path === dataDir);
   const earlyBrokers = takeEarlyBrokers(session);
   const hasBrokers = session.view.nodes().some(hasProcess);
   const started = unlessRefused(() => startProcess(script, session, settings, hasBrokers));
   if (!started.ok) return refuse(script, started.error);
   const start = started.value;
   if (hasBrokers) await waitForBrokers(script, session, settings.get('dataDir')!);
+  closeSessions();
+  markCreatedDirs(cli, cli.open(), [dataDir]);
   closeSessions();
   for (const broker of earlyBrokers) await withHomeLog(script, broker.isDaemon, (each) => startKafka(each, broker));
   closeSessions();

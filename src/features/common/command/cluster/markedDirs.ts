@@ -9,16 +9,20 @@ import { namesBelow } from '../../../../sim/cluster/disks/paths';
 import { kafkaDirs, type SimulatedDir } from '../../../../sim/cluster/disks/tree';
 import type { CommandCause } from '../../../../sim/model/causes';
 import { hasProcess } from '../../../../sim/model/liveness';
-import { removeKafkaDirs } from '../../../../sim/operations/disks';
+import type { ClusterView } from '../../../../sim/model/turn';
+import { isZooKeeperStopped } from '../../../../sim/model/zooKeeperState';
 import { clusterFileIn, formatReceiptPrefix, homeFolderName } from '../../../../storage/locations/clusterPaths';
 import { kafkaHomeAround } from '../../../../storage/locations/kafkaHome';
 import { clientLocation } from '../../../../storage/sessions/clientPlace';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { isReplayed, openSessions } from '../../../../storage/sessions/openSessions';
 import type { CliContext } from '../context';
+import { simulatedDirs } from '../scripts/simulatedDirs';
+import { hasCurrentDataDir, removeDirs } from './removeDirs';
 
-// The computer's `rm` cannot reach a simulated disk. So `format` puts a *marker* into the real directory, and a
-// *receipt* beside the cluster's file. A receipt without its marker proves that the user has removed the directory.
+// The computer's `rm` cannot reach a simulated disk. So the command that creates a directory puts a *marker* into the
+// real one, and a *receipt* beside the cluster's file. A receipt without its marker proves that the user has removed
+// the directory.
 
 /** Not hidden, so that `rm -rf data/*` removes it. */
 const markerName = 'kafka-lab.txt';
@@ -46,6 +50,14 @@ export function formatMarkedDirs(
     if (!formattedBefore.includes(dir.path)) mark(cli.home, project, dir, absolutePath(dir.path));
 }
 
+/** Call it after the start of ZooKeeper or of its broker, which create their directories by themselves. */
+export function markCreatedDirs(cli: CliContext, session: ClusterSession, paths: readonly string[]): void {
+  const project = projectFolder(cli);
+  if (project === undefined) return;
+  for (const dir of session.read(simulatedDirs))
+    if (paths.includes(dir.path)) mark(cli.home, project, dir, absolutePath(dir.path));
+}
+
 /**
  * Call it before a start, with the session of that start. If the user has removed a directory that the start needs,
  * the simulated disks follow.
@@ -64,7 +76,7 @@ export function noticeRemovedDirs(
 export function renewMarkers(cli: CliContext, session?: ClusterSession): void {
   const project = projectFolder(cli);
   if (project === undefined || !hasReceipts(cli.home)) return;
-  for (const dir of session?.read(kafkaDirs) ?? cli.withCluster(cli.path, (own) => own.read(kafkaDirs))) {
+  for (const dir of session?.read(simulatedDirs) ?? cli.withCluster(cli.path, (own) => own.read(simulatedDirs))) {
     const receipt = readReceipt(cli.home, dir);
     if (receipt) mark(cli.home, project, dir, dirname(receipt.marker));
   }
@@ -76,9 +88,13 @@ function followRemovals(
   isNeeded: (dir: SimulatedDir) => boolean,
   isRemoved: (dir: SimulatedDir) => boolean,
 ): void {
-  const removed = session.read(kafkaDirs).filter((dir) => !(dir.node && hasProcess(dir.node)) && isRemoved(dir));
+  const removed = session.read((view) => simulatedDirs(view).filter((dir) => !isInUse(view, dir) && isRemoved(dir)));
   // The other nodes lose their directories too, so that the first node to start finds no earlier cluster.
-  if (removed.some(isNeeded)) session.change(cause, (turn) => removeKafkaDirs(turn, removed));
+  if (removed.some(isNeeded)) removeDirs(session, cause, () => ({ removed }));
+}
+
+function isInUse(view: ClusterView, dir: SimulatedDir): boolean {
+  return dir.node ? hasProcess(dir.node) : hasCurrentDataDir(view, [dir]) && !isZooKeeperStopped(view);
 }
 
 /** The only folder that gets markers. A real Kafka or another cluster may own a directory elsewhere. */
