@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { spawnSync } from '../../childProcess.mjs';
+import { everyNth } from '../../long';
 import { hasGnuShell, hasTablePrograms } from '../../machine';
 import { newFolder, TestSession } from './testSession';
 
@@ -36,7 +37,8 @@ test.each(rows)('%s', async (line, expected) => {
 });
 
 describe.runIf(hasTablePrograms && hasGnuShell)("the computer's programs", () => {
-  test.each(rows)('%s', (line, expected) => {
+  // This tests the table, and no code of ours.
+  test.each(everyNth(10, rows))('%s', (line, expected) => {
     const env = { PATH: process.env.PATH, TZ: 'UTC', LC_ALL: 'C.UTF-8' };
     const { stdout, status } = spawnSync('bash', ['--norc', '-c', `exec 2>&1; ${line}`], {
       cwd: folderWithFiles(),

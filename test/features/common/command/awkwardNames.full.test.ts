@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { shellLine, shellText } from '../../../../src/base/text/shell';
 import { spawnSync } from '../../../childProcess.mjs';
+import { everyNth } from '../../../long';
 import { Sandbox } from '../../../process/sandbox';
 
 const server = ['--bootstrap-server', 'localhost:9094'];
@@ -32,7 +33,8 @@ function expectHarmless(sandbox, texts, name) {
 
 const textOf = (sandbox, words) => Object.values(sandbox.run(words)).join('\n');
 
-test.each(awkwardTexts)('the group %s stays text in each suggestion', (group) => {
+// These two tests find a suggestion that quotes nothing. The next one tries each text in each shell.
+test.each(everyNth(3, awkwardTexts, 2))('the group %s stays text in each suggestion', (group) => {
   const sandbox = newSandbox();
   const run = (...words) => expect(sandbox.run(words), words.join(' ')).toMatchObject({ exitCode: 0 });
   run('kafka-lab', 'init', '--seed', '7', '--broker-config', 'offsets.topic.replication.factor=1');
@@ -51,7 +53,7 @@ test.each(awkwardTexts)('the group %s stays text in each suggestion', (group) =>
   expectHarmless(sandbox, [...behindStart, ...views()], group);
 });
 
-test.each(awkwardTexts)('the path %s stays text in each suggestion', (name) => {
+test.each(everyNth(3, awkwardTexts))('the path %s stays text in each suggestion', (name) => {
   const sandbox = newSandbox();
   const kafkaLab = (...words) => textOf(sandbox, ['kafka-lab', ...words]);
   mkdirSync(join(sandbox.folder, name));

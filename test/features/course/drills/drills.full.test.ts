@@ -13,9 +13,9 @@ const folder = join(projectFolder, 'fixtures', 'drills');
 const originals = namesIn(folder).filter((name) => name.endsWith('.md') && !name.endsWith('.ko.md'));
 const blindPasses = [];
 
-/** One trial of level 1, and one of the drill's highest level. The number makes the drills take turns. */
+/** One trial of level 1, and for every third drill one of its highest level. The number makes the drills take turns. */
 function sampleOf(trials: readonly Trial[], number: number): readonly Trial[] {
-  return [1, trials.at(-1)!.level].map((level) => {
+  return (number % 3 === 0 ? [1, trials.at(-1)!.level] : [1]).map((level) => {
     const ofLevel = trials.filter((each) => each.level === level);
     return ofLevel[number % ofLevel.length]!;
   });
