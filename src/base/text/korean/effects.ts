@@ -96,6 +96,7 @@ export const effectSentences = {
   'Still shutting down: {0}.': '{0}{은/는} 아직 종료 중입니다.',
   'Let that time pass: {0}': '그때까지 시간 보내기: {0}',
   'Wait for its end: {0}': '끝날 때까지 기다리기: {0}',
+  'To keep this state, stop the clock: {0}': '이 상태를 유지하려면 시계 멈추기: {0}',
   'Wait {0}, or skip that time: {1}': '{0} 기다리거나 건너뛰기: {1}',
 
   // What a command has left in place.

@@ -63,7 +63,7 @@ export function pendingFindings(view: ClusterView, clockMode: ClockMode): readon
     const command = andMore(first, furtherCount);
     findings.push({ text: ['Pending, due in {0}: {1}', durationPhrase(scheduled.atMs - view.nowMs), command] });
   }
-  return last ? [...findings, { text: waitAdvice(waitMsFor(view, last), clockMode) }] : findings;
+  return last ? [...findings, ...waitAdvice(waitMsFor(view, last), clockMode).map((text) => ({ text }))] : findings;
 }
 
 function isAwaited(view: ClusterView, { cause }: DueEvent): boolean {
@@ -105,12 +105,14 @@ function heldPartitions(view: ClusterView, brokers: readonly { readonly id: numb
   return somePartitions(names.length, names[0] ?? '');
 }
 
-function waitAdvice(waitMs: number | undefined, clockMode: ClockMode): Phrase {
-  if (waitMs === undefined) return ['Wait for its end: {0}', offeredCommand('recovery', ['settle'])];
+function waitAdvice(waitMs: number | undefined, clockMode: ClockMode): readonly Phrase[] {
+  const holding: readonly Phrase[] =
+    clockMode === 'live' ? [['To keep this state, stop the clock: {0}', 'kafka-lab clock manual']] : [];
+  if (waitMs === undefined) return [['Wait for its end: {0}', offeredCommand('recovery', ['settle'])], ...holding];
   const command = offeredCommand('recovery', ['clock', 'advance', `${waitMs / 1000}s`]);
   return clockMode === 'live'
-    ? ['Wait {0}, or skip that time: {1}', durationPhrase(waitMs), command]
-    : ['Let that time pass: {0}', command];
+    ? [['Wait {0}, or skip that time: {1}', durationPhrase(waitMs), command], ...holding]
+    : [['Let that time pass: {0}', command]];
 }
 
 /** Only a controller or ZooKeeper can end a session. */

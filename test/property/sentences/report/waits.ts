@@ -89,6 +89,10 @@ export const waitJudges: Judges = {
     (hearing, time, wait) =>
       hearing.now.stored.clockMode === 'live' && time.is(offeredMs(wait)) && isNeededWait(hearing, wait),
   ),
+  'To keep this state, stop the clock: {0}': judge(
+    [command],
+    async ({ now }, stop) => now.stored.clockMode === 'live' && (await now.after(stop)).stored.clockMode === 'manual',
+  ),
   'Wait for its end: {0}': judge([command], async ({ now }, wait) => {
     const countIn = ({ allPartitions }: Moment) =>
       allPartitions.filter(({ isr, replicas }) => isr.length < replicas.length).length;
