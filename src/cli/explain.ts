@@ -1,6 +1,7 @@
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { verbatim } from '../base/text/phrase';
 import type { ExplainOptions } from '../features/advice/explain/options';
+import { planKinds } from '../features/advice/explain/options';
 import { type CliContext, CliUsageError } from '../features/common/command/context';
 import { formatOption } from './arguments';
 import { example } from './help';
@@ -14,6 +15,7 @@ export function addExplainCommand(program: Command, context: CliContext): void {
     .description('explain a topic, a partition, a broker, a group, a term, a setting, or a message of a tool')
     .option('--line <text>', 'a line of --describe output, a log line, or an error message')
     .option('--all', 'also print the history, the disks, all fixes and their outcomes')
+    .addOption(new Option('--plan <fix>', "print only the reassignment plan of a partition's fix").choices(planKinds))
     .option('--lang <language>', 'en for English, ko for Korean')
     .addOption(formatOption())
     .addHelpText(

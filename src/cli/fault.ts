@@ -22,7 +22,7 @@ export function addFaultCommand(program: Command, context: CliContext): void {
   const fault = program
     .command('fault')
     .description(
-      'cause a fault: a frozen process, a power failure, a slow follower, a lost response, a bad link or disk',
+      'cause a fault: a paused process, a power failure, a slow follower, a lost response, a bad link or disk',
     )
     .addHelpText(
       'after',
@@ -47,7 +47,7 @@ export function addFaultCommand(program: Command, context: CliContext): void {
     .command('resume')
     .purpose('changes', { on: 'node' })
     .argument('<id...>', 'ids of brokers or controllers, or zookeeper', idsOrZooKeeper)
-    .description('resume a frozen process (SIGCONT)')
+    .description('resume a paused process (SIGCONT)')
     .addHelpText('after', example('kafka-lab fault resume 2'))
     .action((targets: readonly ProcessName[], options: AfterOption) =>
       runFault(context, signalAction('resume', targets), options),

@@ -1,5 +1,5 @@
 import { korean, type Sentence } from './korean/sentences';
-import { createTranslator, english, type Translator } from './phrase';
+import { createTranslator, type Translator } from './phrase';
 
 /** Digits whose Korean names end in a consonant: yeong, il, sam, yuk, chil, pal. */
 const consonantDigits = '013678';
@@ -60,7 +60,16 @@ export function textIn(texts: Texts, language: string): string {
   return translationOf(texts, language) ?? texts.en;
 }
 
+/** Files store these sentences in their events, and JSON prints them. A screen has the present word for the state. */
+const rewordedEvents: Readonly<Partial<Record<Sentence, string>>> = {
+  'process frozen': 'process paused',
+  'is frozen: leaders and ISRs cannot change': 'is paused: leaders and ISRs cannot change',
+  '{0} sent with acks=0 to a leader that is frozen': '{0} sent with acks=0 to a leader that is paused',
+};
+
+const englishForScreens = createTranslator((sentence) => rewordedEvents[sentence] ?? sentence);
+
 /** Returns the function that translates phrases. A language without translations gives English. */
 export function translatorFor(language: string | undefined): Translator {
-  return translationOf(translators, language) ?? english;
+  return translationOf(translators, language) ?? englishForScreens;
 }

@@ -40,14 +40,14 @@ export const refused = (message: Message, failure?: StartFailure): Refusal => ({
 
 const wrongState = (
   node: ClusterNode,
-  state: 'already running' | 'already frozen' | 'not running' | 'not frozen',
+  state: 'already running' | 'already paused' | 'not running' | 'not paused',
 ): Refusal => refused([`{0} is ${state}`, nodePhrase(node.role, node.id)]);
 
 /** Starts a node's process. A broker registers later, in a due event. */
 export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
   if (node.process === 'paused')
     return refused([
-      '{0} is frozen, not stopped: {1}',
+      '{0} is paused, not stopped: {1}',
       nodePhrase(node.role, node.id),
       offeredCommand('recovery', ['fault', 'resume', node.id]),
     ]);
@@ -130,7 +130,7 @@ export function startDuplicate(turn: Turn, node: ClusterNode): Refusal {
 export function stopNode(turn: Turn, node: ClusterNode): Refusal | undefined {
   if (node.process === 'paused')
     return refused([
-      '{0} is frozen and does not react to SIGTERM: {1}, or {2}',
+      '{0} is paused and does not react to SIGTERM: {1}, or {2}',
       nodePhrase(node.role, node.id),
       offeredCommand('recovery', ['fault', 'resume', node.id]),
       offeredCommand('outage', ['broker', 'kill', node.id]),
@@ -167,14 +167,14 @@ function refuseEnd(view: ClusterView, node: ClusterNode): Refusal | undefined {
 
 /** SIGSTOP: the process still exists but does not answer. */
 export function pauseNode(turn: Turn, node: ClusterNode): Refusal | undefined {
-  if (node.process !== 'running') return wrongState(node, node.process === 'paused' ? 'already frozen' : 'not running');
+  if (node.process !== 'running') return wrongState(node, node.process === 'paused' ? 'already paused' : 'not running');
   setProcess(turn, node, 'paused');
   return undefined;
 }
 
 /** SIGCONT: the process continues. If a broker's session has expired, the broker gets a new one. */
 export function resumeNode(turn: Turn, node: ClusterNode): Refusal | undefined {
-  if (node.process !== 'paused') return wrongState(node, 'not frozen');
+  if (node.process !== 'paused') return wrongState(node, 'not paused');
   setProcess(turn, node, 'running');
   resumeCatchUp(turn, node);
   turn.controller.sessions.resume(turn, node);

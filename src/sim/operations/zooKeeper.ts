@@ -68,7 +68,7 @@ export function requireZooKeeper(view: ClusterView): void {
 
 function stateProblem(process: ProcessState, change: ZooKeeperChange): Message | undefined {
   const name = 'ZooKeeper';
-  if (change === 'resume') return process === 'paused' ? undefined : ['{0} is not frozen', name];
+  if (change === 'resume') return process === 'paused' ? undefined : ['{0} is not paused', name];
   const needsProcess = change !== 'start' && change !== 'lose-disk';
   if (!hasProcess({ process })) return needsProcess ? ['{0} is not running', name] : undefined;
   if (change === 'kill') return undefined;
@@ -76,7 +76,7 @@ function stateProblem(process: ProcessState, change: ZooKeeperChange): Message |
     return ['ZooKeeper uses its disk. Kill it first: {0}', offeredCommand('outage', ['zookeeper', 'kill'])];
   if (process === 'paused')
     return [
-      'ZooKeeper is frozen: {0}, or {1}',
+      'ZooKeeper is paused: {0}, or {1}',
       offeredCommand('recovery', ['fault', 'resume', 'zookeeper']),
       offeredCommand('outage', ['zookeeper', 'kill']),
     ];

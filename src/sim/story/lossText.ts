@@ -40,6 +40,6 @@ export function dropPhrase({ drop, error }: RefusedWriteRecord): Phrase {
       return ['broker {0} was not the leader', drop.broker];
     default:
       // NETWORK_EXCEPTION is stored for a write to a frozen leader (`kafka-lab fault pause`).
-      return error === 'NETWORK_EXCEPTION' ? ['the frozen leader never read it'] : ['refused with {0}', error];
+      return error === 'NETWORK_EXCEPTION' ? ['the paused leader never read it'] : ['refused with {0}', error];
   }
 }

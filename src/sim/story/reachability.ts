@@ -33,7 +33,7 @@ export class Reachability {
   /** The first reason found: the process does not run or is starting, the link is cut, or the address is wrong. */
   whyUnreachable(origin: Origin, broker: ClusterNode): Phrase | undefined {
     if (broker.process !== 'running')
-      return [broker.process === 'paused' ? 'its process is frozen' : 'its process is not running'];
+      return [broker.process === 'paused' ? 'its process is paused' : 'its process is not running'];
     if (isStillStarting(this.view, broker)) return ['it is starting'];
     const isOpen =
       typeof origin === 'object' ? isLinked(this.view, origin.id, broker.id) : isOpenToClients(this.view, broker.id);

@@ -20,7 +20,7 @@ export function zooKeeperFailureOf(view: ClusterView): ZooKeeperFailure | undefi
 /** A clause such as "ZooKeeper is down". */
 export function zooKeeperProblem({ process, isEmptied }: ZooKeeperFailure): Message {
   if (isEmptied) return ['ZooKeeper has lost its data'];
-  return [process === 'paused' ? 'ZooKeeper is frozen' : 'ZooKeeper is down'];
+  return [process === 'paused' ? 'ZooKeeper is paused' : 'ZooKeeper is down'];
 }
 
 export function zooKeeperFailureText(failure: ZooKeeperFailure): Phrase {

@@ -5,7 +5,7 @@ import { wallClock } from '../../host/process/wallClock';
 import { ClusterSession } from '../sessions/clusterSession';
 import { type PrivateData, privateDataIn } from '../store/privateData';
 import { openStore, SqliteStore } from '../store/sqliteStore';
-import { copyFile, copyInto, damagedCopyError, inCurrentLayout, prepareCopy } from '../store/wholeCopy';
+import { copyFile, copyInto, copyUnsealed, damagedCopyError, inCurrentLayout, prepareCopy } from '../store/wholeCopy';
 import { installClusterFile } from './createCluster';
 
 /**
@@ -26,6 +26,12 @@ export function saveCluster(path: string, copy: string, now = wallClock, forceCo
     const mayReplace = forceCommand === undefined;
     installClusterFile(copy, (temporaryPath) => copyInto(store.db, temporaryPath, copy), mayReplace, forceCommand);
   });
+}
+
+/** Like `saveCluster`, for a copy that is deleted at once. It does not write to the cluster, so it wakes no watcher. */
+export function copyForTrial(path: string, copy: string): void {
+  requireTrusted(path);
+  useAndClose(openStore(path), (store) => copyUnsealed(store.db, copy));
 }
 
 /**

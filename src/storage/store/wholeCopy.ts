@@ -32,6 +32,19 @@ const sealBytes = 20;
  * @param name the copy's final path, for messages
  */
 export function copyInto(db: Connection, path: string, name = path): void {
+  copyUnsealed(db, path, name);
+  withFileErrors(name, 'written', () =>
+    withFile(path, 'change', (file) => {
+      const digest = currentHost().algorithms.hash('sha256');
+      for (const piece of chunksWithoutSeal(file)) digest.update(piece);
+      file.write(digest.digest().subarray(0, sealBytes), sealOffset);
+      file.sync();
+    }),
+  );
+}
+
+/** Like `copyInto`, but the copy is not sealed, and may not have reached the disk. */
+export function copyUnsealed(db: Connection, path: string, name = path): void {
   // SQLite would not say why it cannot create the file.
   withFileErrors(name, 'written', () => fileSystem().write(path, '', { mode: fileMode, ifExists: 'append' }));
   try {
@@ -41,14 +54,6 @@ export function copyInto(db: Connection, path: string, name = path): void {
       ? diskFullError(name)
       : error;
   }
-  withFileErrors(name, 'written', () =>
-    withFile(path, 'change', (file) => {
-      const digest = currentHost().algorithms.hash('sha256');
-      for (const piece of chunksWithoutSeal(file)) digest.update(piece);
-      file.write(digest.digest().subarray(0, sealBytes), sealOffset);
-      file.sync();
-    }),
-  );
 }
 
 /** A file's bytes, with zeros instead of its seal. */

@@ -9,7 +9,7 @@ export const addressSentences = {
   'Clients on this computer': '이 컴퓨터의 클라이언트',
   "Clients in the brokers' network": '브로커 네트워크 안의 클라이언트',
   'Clients on another computer': '다른 컴퓨터의 클라이언트',
-  'its process is frozen': '프로세스가 일시 정지 상태입니다',
+  'its process is paused': '프로세스가 일시 정지 상태입니다',
   'its process is not running': '프로세스가 실행 중이 아닙니다',
   'the link is so slow that requests time out': '네트워크 지연이 너무 커서 요청이 타임아웃됩니다',
   'the link is cut': '네트워크 연결이 끊겼습니다',

@@ -41,7 +41,7 @@ export const changeSentences = {
   'too few controllers are running for a majority': '실행 중인 컨트롤러가 과반수에 못 미쳐',
   'too few controllers reach each other for a majority': '서로 통신할 수 있는 컨트롤러가 과반수에 못 미쳐',
   'no running controller has controller.quorum.voters': '실행 중인 컨트롤러에 모두 controller.quorum.voters가 없어',
-  'a majority needs a controller that is frozen': '과반수에 필요한 컨트롤러가 일시 정지되어',
+  'a majority needs a controller that is paused': '과반수에 필요한 컨트롤러가 일시 정지되어',
 
   // Faults.
   'write a delay with its unit, at most 1h: kafka-lab fault delay {0} 200ms':

@@ -70,14 +70,14 @@ export const clusterHelpSentences = {
     '--transactional-id와 함께: 트랜잭션을 끝내는 방법. none이면 열어 둡니다',
 
   // fault.
-  'cause a fault: a frozen process, a power failure, a slow follower, a lost response, a bad link or disk':
+  'cause a fault: a paused process, a power failure, a slow follower, a lost response, a bad link or disk':
     '장애를 일으킵니다: 프로세스 일시 정지, 정전, 느린 팔로워, 연결 끊김과 지연, 응답 유실, 디스크 유실과 용량 부족',
   'freeze the process (SIGSTOP); it still exists but does not answer':
     '프로세스를 일시 정지합니다(SIGSTOP). 프로세스는 남아 있지만 응답하지 않습니다',
   'ids of brokers or controllers': '브로커 또는 컨트롤러 ID(여러 개 가능)',
   'cut the power; the nodes end at once, and lose the records that are not on their disks yet':
     '전원을 끊습니다. 노드가 즉시 죽고, 아직 디스크에 기록되지 않은 레코드를 잃습니다',
-  'resume a frozen process (SIGCONT)': '일시 정지한 프로세스를 재개합니다(SIGCONT)',
+  'resume a paused process (SIGCONT)': '일시 정지한 프로세스를 재개합니다(SIGCONT)',
   'make a broker stop fetching until kafka-lab fault clear; it leaves ISRs after replica.lag.time.max.ms':
     'kafka-lab fault clear를 실행할 때까지 브로커의 복제를 멈춥니다. replica.lag.time.max.ms 뒤에 ISR에서 빠집니다',
   'lose the response to the next write; the record is still written':

@@ -1,7 +1,6 @@
 /** What a command has changed, and the drawing of a partition. */
 export const effectSentences = {
   // The drawing.
-  frozen: '일시 정지됨',
   'not joined': '합류 전',
   '| is the high watermark. Consumers read only up to it.': '|는 하이 워터마크입니다. 컨슈머는 여기까지만 읽습니다.',
   'Not shown: {0}. See one: {1}': '{0} 생략. 하나씩 보기: {1}',
@@ -21,8 +20,8 @@ export const effectSentences = {
   'controllers {0}': '컨트롤러 {0}',
   '{0} has crashed.': '{0}{이/가} 비정상 종료됐습니다.',
   '{0} have crashed.': '{0}{이/가} 비정상 종료됐습니다.',
-  '{0} is frozen.': '{0}{이/가} 일시 정지됐습니다.',
-  '{0} are frozen.': '{0}{이/가} 일시 정지됐습니다.',
+  '{0} is paused.': '{0}{이/가} 일시 정지됐습니다.',
+  '{0} are paused.': '{0}{이/가} 일시 정지됐습니다.',
   '{0} has stopped.': '{0}{이/가} 정상 종료됐습니다.',
   '{0} have stopped.': '{0}{이/가} 정상 종료됐습니다.',
   'The session of {0} has ended.': '{0}의 세션이 끝났습니다.',
@@ -37,8 +36,8 @@ export const effectSentences = {
   '{0} have restarted, but have not joined the cluster.': '{0}{이/가} 재시작됐지만 클러스터에 합류하지 못했습니다.',
   '{0} has restarted.': '{0}{이/가} 재시작됐습니다.',
   '{0} have restarted.': '{0}{이/가} 재시작됐습니다.',
-  '{0} was frozen for a while.': '{0}{이/가} 잠시 일시 정지됐었습니다.',
-  '{0} were frozen for a while.': '{0}{이/가} 잠시 일시 정지됐었습니다.',
+  '{0} was paused for a while.': '{0}{이/가} 잠시 일시 정지됐었습니다.',
+  '{0} were paused for a while.': '{0}{이/가} 잠시 일시 정지됐었습니다.',
   '{0} has joined the cluster.': '{0}{이/가} 클러스터에 합류했습니다.',
   '{0} have joined the cluster.': '{0}{이/가} 클러스터에 합류했습니다.',
   'Connect to {0}.': '접속할 주소: {0}',
@@ -102,7 +101,7 @@ export const effectSentences = {
   // What a command has left in place.
   'Still without a leader: {0}. See why: {1}': '여전히 리더 없음: {0}. 이유 보기: {1}',
   'Still refusing acks=all: {0}. See why: {1}': '여전히 acks=all 쓰기 거부: {0}. 이유 보기: {1}',
-  'Still frozen: {0}. To resume: {1}': '{0}{은/는} 여전히 일시 정지 상태입니다. 재개: {1}',
+  'Still paused: {0}. To resume: {1}': '{0}{은/는} 여전히 일시 정지 상태입니다. 재개: {1}',
   'Still down: {0}.': '{0}{은/는} 여전히 꺼져 있습니다.',
   'Faults that remain: {0}.': '남아 있는 장애: {0}',
 

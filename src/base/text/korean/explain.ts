@@ -223,7 +223,7 @@ export const explainSentences = {
   'Less protected than before: {0} ({1}).': '전보다 보호가 약해지는 곳: {0}({1}).',
   'also print the history, the disks, all fixes and their outcomes': '이력, 디스크, 모든 해결 방법과 그 결과까지 출력',
   '{0} crashed at {1}': '{0}{이/가} {1}에 비정상 종료됨',
-  '{0} has been frozen since {1}': '{0}{이/가} {1}부터 멈춰 있음',
+  '{0} has been paused since {1}': '{0}{이/가} {1}부터 일시 정지 상태임',
   '{0} has been stopped since {1}': '{0}{이/가} {1}부터 정상 종료 상태임',
   'not running: {0}': '실행 중이 아닌 노드: {0}',
   'the ISR has {0}, but min.insync.replicas requires {1}': 'ISR에 있는 것은 {0}인데 min.insync.replicas는 {1}임',

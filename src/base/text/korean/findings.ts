@@ -151,7 +151,6 @@ export const findingSentences = {
   'all others': '나머지 전체',
   '{0} has a full disk': '{0}의 디스크가 가득 참',
   '{0} could not start: {2} (kafka-lab log {1})': '{0}{이/가} 시작에 실패함: {2}(kafka-lab log {1})',
-  '{0} is frozen': '{0}{이/가} 멈춰 있음',
   '{0} is cut off': '{0}의 연결이 끊김',
   'broker {0} has a wrong address: {1}': '브로커 {0}의 주소가 잘못됨: {1}',
   'the controller does not look at the reassignment again': '컨트롤러가 재할당을 다시 확인하지 않음',

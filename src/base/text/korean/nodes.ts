@@ -19,7 +19,7 @@ export const nodeSentences = {
     '브로커 {0}에는 충돌할 세션이 없습니다. 먼저 시작하세요: {1}',
   'the second broker {0} waits: no controller is available for its registration':
     '등록을 처리할 컨트롤러가 없어 두 번째 브로커 {0}{이/가} 대기합니다',
-  '{0} is frozen and does not react to SIGTERM: {1}, or {2}':
+  '{0} is paused and does not react to SIGTERM: {1}, or {2}':
     '{0}{은/는} 일시 정지 상태여서 SIGTERM에 반응하지 않습니다: {1} 또는 {2}',
   'Replace the disk with an empty one: kafka-lab fault lose-disk {0} --unformatted':
     '빈 디스크로 교체하기: kafka-lab fault lose-disk {0} --unformatted',

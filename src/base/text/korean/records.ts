@@ -16,7 +16,7 @@ export const recordSentences = {
   refused: '거부됨',
   compacted: '컴팩션됨',
   aborted: '중단됨',
-  'the frozen leader never read it': '일시 정지된 리더가 읽지 못함',
+  'the paused leader never read it': '일시 정지된 리더가 읽지 못함',
   '{0} at {1} ({2})': '{0}({1}, {2})',
   '{0}: {1} written, {2} acknowledged, none of these lost': '{0}: {1} 기록, 성공 응답 {2}개, 그중 유실 없음',
   '{0}: {1} written, {2} acknowledged, {3} lost': '{0}: {1} 기록, 성공 응답 {2}개, 유실 {3}개',

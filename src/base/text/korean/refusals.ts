@@ -12,10 +12,10 @@ export const refusalSentences = {
     '{0}{이/가} 없습니다. ZooKeeper 모드에서는 브로커가 컨트롤러를 맡습니다',
   'There is no broker {0}. See: kafka-lab broker list': '브로커 {0}{이/가} 없습니다. 목록 보기: kafka-lab broker list',
   '{0} is already running': '{0}{은/는} 이미 실행 중입니다',
-  '{0} is already frozen': '{0}{은/는} 이미 일시 정지 상태입니다',
+  '{0} is already paused': '{0}{은/는} 이미 일시 정지 상태입니다',
   '{0} is not running': '{0}{은/는} 실행 중이 아닙니다',
-  '{0} is not frozen': '{0}{은/는} 일시 정지 상태가 아닙니다',
-  '{0} is frozen, not stopped: {1}': '{0}{은/는} 종료된 것이 아니라 일시 정지 상태입니다. 재개하기: {1}',
+  '{0} is not paused': '{0}{은/는} 일시 정지 상태가 아닙니다',
+  '{0} is paused, not stopped: {1}': '{0}{은/는} 종료된 것이 아니라 일시 정지 상태입니다. 재개하기: {1}',
   'Broker {0} is running. Kill it first, then take its disk away: {1}':
     '브로커 {0}{이/가} 실행 중입니다. 빈 디스크로 바꾸려면 먼저 강제 종료하세요: {1}',
   'There is no partition {0}. See: kafka-lab status': '파티션 {0}{이/가} 없습니다. 목록 보기: kafka-lab status',

@@ -46,7 +46,7 @@ export const rehearsalSentences = {
   'In sync again after {0}: {1}. An earlier stop can interrupt more partitions. The restarts begin after {2}.':
     '{0} 뒤에 {1}{이/가} 다시 동기화됩니다. 더 일찍 멈추면 더 많은 파티션이 중단될 수 있습니다. 재시작은 {2} 뒤에 시작합니다.',
   'A start fails now, because {0}.': '지금은 시작할 수 없습니다. 이유: {0}',
-  'Some replicas are on frozen brokers. Before the rolling restart, run: {0}':
+  'Some replicas are on paused brokers. Before the rolling restart, run: {0}':
     '일부 레플리카가 멈춘 브로커에 있습니다. 롤링 재시작 전에 실행할 명령: {0}',
   'The rehearsal waits {0} for these brokers to catch up after a start: {1}. You must wait for full ISRs too.':
     '리허설이 시작 후 따라잡도록 {0} 동안 기다리는 브로커: {1}. 실제 작업에서도 ISR이 모두 복구될 때까지 기다리세요.',

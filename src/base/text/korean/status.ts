@@ -1,10 +1,12 @@
 import { diskSentences } from './disks';
 import { linkSentences } from './links';
+import { screenSentences } from './screens';
 
 /** Overviews of the cluster: `kafka-lab status`, `watch`, `events` and the lists of nodes. */
 export const statusSentences = {
   ...diskSentences,
   ...linkSentences,
+  ...screenSentences,
   // The cluster as a whole.
   '{0} ({1}), cluster {2}': '{0}({1}), 클러스터 {2}',
   'Clock: {0}, live': '시계: {0}, 실시간(live)',

@@ -1,7 +1,7 @@
 export const zooKeeperSentences = {
   'stopped: leaders and ISRs cannot change': '종료됨: 리더와 ISR을 바꿀 수 없음',
   'was killed: leaders and ISRs cannot change': '강제 종료됨: 리더와 ISR을 바꿀 수 없음',
-  'is frozen: leaders and ISRs cannot change': '멈춤: 리더와 ISR을 바꿀 수 없음',
+  'is frozen: leaders and ISRs cannot change': '일시 정지됨: 리더와 ISR을 바꿀 수 없음',
   'broker {0} keeps running until ZooKeeper returns. To end it now: {1}':
     '브로커 {0}{은/는} ZooKeeper가 돌아올 때까지 계속 실행됩니다. 바로 끝내려면: {1}',
   'answers again': '다시 응답함',
@@ -9,7 +9,7 @@ export const zooKeeperSentences = {
   'kafka-lab cannot let ZooKeeper fail while the cluster migrates':
     '마이그레이션 중에는 ZooKeeper 장애를 일으킬 수 없습니다',
   'ZooKeeper uses its disk. Kill it first: {0}': 'ZooKeeper가 디스크를 사용 중입니다. 먼저 강제 종료하세요: {0}',
-  'ZooKeeper is frozen: {0}, or {1}': 'ZooKeeper가 멈춰 있습니다: {0} 또는 {1}',
+  'ZooKeeper is paused: {0}, or {1}': 'ZooKeeper가 일시 정지 상태입니다: {0} 또는 {1}',
   'the session of broker {0} cannot end without ZooKeeper': 'ZooKeeper가 없으면 브로커 {0}의 세션을 끝낼 수 없습니다',
   'give zookeeper alone, without ids, paths, --dir or --unformatted':
     'zookeeper는 ID, 경로, --dir, --unformatted 없이 단독으로 쓰세요',

@@ -1,7 +1,7 @@
 /** What status, explain, labs and the picture say about a failed ZooKeeper. */
 export const zooKeeperFailureSentences = {
   'ZooKeeper has lost its data': 'ZooKeeper의 데이터가 유실되었습니다',
-  'ZooKeeper is frozen': 'ZooKeeper가 일시 정지되었습니다',
+  'ZooKeeper is paused': 'ZooKeeper가 일시 정지되었습니다',
   'ZooKeeper is down': 'ZooKeeper가 다운되었습니다',
   '{0}. Running leaders go on, but no leader, ISR or topic can change.':
     '{0}. 실행 중인 리더는 계속 동작하지만 리더, ISR, 토픽은 바꿀 수 없습니다.',

@@ -1,7 +1,7 @@
 import { parsePartitionName } from '../../../base/protocol/topicPartition';
 import { displayWidth } from '../../../base/text/columns';
 import type { Sentence } from '../../../base/text/korean/sentences';
-import { countPhrase, english, type Phrase } from '../../../base/text/phrase';
+import { countPhrase, type Phrase, phraseKey } from '../../../base/text/phrase';
 import { alignedRows } from '../../../base/text/table';
 import type { Partition } from '../../../sim/model/cluster';
 import { findPartition } from '../../../sim/model/findPartition';
@@ -9,11 +9,25 @@ import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../sim/model/topicNames';
 import { explainCommand } from '../../common/command/hints/suggestedCommand';
 import { partitionDrawing } from '../../common/command/printing/partitionDrawing';
+import { outageOf } from '../../common/findings/internalTopics';
+import { leadsInOldEpoch } from '../../common/findings/staleLeaders';
+import { effectGroups, partitionNames } from '../../views/description/description';
+import type { TroubleEffect } from '../../views/description/effect';
+import { effectReader, fails } from '../../views/description/effect';
+import { forecastLines } from '../../views/description/forecastText';
+import type { Description, Headline } from '../../views/description/headline';
+import { effectLabel, internalLine, toneOf } from '../../views/description/wording';
 import { type DisplacedLeaders, displacedText, printDisplacedLeaders } from './cluster/displacedLeaders';
 import type { Diagnosis } from './diagnosis/diagnosis';
-import { joinedDiagnoses, printDiagnoses, printDiagnosis, printHeadline } from './diagnosis/diagnosisPage';
+import {
+  joinedDiagnoses,
+  printDiagnoses,
+  printDiagnosis,
+  printForecast,
+  printHeadline,
+} from './diagnosis/diagnosisPage';
 import { pendingNotes } from './diagnosis/pendingNotes';
-import { type Trouble, troubleRows } from './diagnosis/troubles';
+import { isOutage } from './diagnosis/troubles';
 import { startRiskNotes } from './partition/startRisks';
 import type { ExplainPrinter } from './printer';
 import { blockIndent } from './printer';
@@ -24,13 +38,11 @@ import { blockIndent } from './printer';
 export interface Answer {
   /** The worst comes first. Only `--all` shows the others. */
   readonly diagnoses: readonly Diagnosis[];
-  /** The first line if nothing fails. */
-  readonly calm: Phrase;
-  /** What follows that line: some facts, and the drawing of a partition. */
+  /** The first line, the effects and the forecast. */
+  readonly description: Description;
+  /** What follows the first line if nothing fails: some facts, and the drawing of a partition. */
   readonly calmFacts?: readonly Phrase[];
   readonly calmPartition?: Partition | undefined;
-  /** All troubles of the partitions that the user has asked about. */
-  readonly troubles: readonly Trouble[];
   /** The partitions that the user has asked about. */
   readonly partitions: readonly Partition[];
   readonly notes: readonly Phrase[];
@@ -49,6 +61,8 @@ interface Detail {
   readonly noteCount: number;
   readonly showsLongFixes: boolean;
   readonly showsOtherPartitions: boolean;
+  readonly maxFixes: number;
+  readonly showsMore: boolean;
 }
 
 const usualDetail: Detail = {
@@ -57,75 +71,115 @@ const usualDetail: Detail = {
   noteCount: 3,
   showsLongFixes: true,
   showsOtherPartitions: true,
+  maxFixes: Infinity,
+  showsMore: true,
 };
 
-/** What a full screen gives up, in this order. An obstacle or a loss always stays. */
+/** What a long answer gives up, in this order. The first line, the forecast, an obstacle and a loss always stay. */
 const cuts: readonly Partial<Detail>[] = [
   { showsLongFixes: false },
   { noteCount: 1 },
   { groupsRows: true },
-  { showsDrawing: false },
   { noteCount: 0 },
 ];
 
-const cutsOfLowWindow: readonly Partial<Detail>[] = [...cuts, { showsOtherPartitions: false }];
+/** A window gives up more, so that the first line does not scroll away. */
+const cutsOfWindow: readonly Partial<Detail>[] = [
+  ...cuts,
+  { showsDrawing: false },
+  { showsOtherPartitions: false },
+  { maxFixes: 1 },
+  { showsMore: false },
+  { maxFixes: 0, showsMore: true },
+  { showsMore: false },
+];
 
 /** @param isWhole the answer has all fixes and notes, and the caller adds the details below it */
 export function printAnswer(printer: ExplainPrinter, view: StoredCluster, answer: Answer, isWhole: boolean): void {
+  const { description, displaced, printAdvice, more } = answer;
+  const { headline } = description;
   const [first, ...others] = joinedDiagnoses(answer.diagnoses);
   const drawn = first ? partitionOf(view, first) : answer.calmPartition;
   const drawing = drawn ? drawingOf(printer, view, drawn) : [];
-  const warnings = startRiskNotes(view, answer.partitions, answer.diagnoses);
-  const notes = [...warnings, ...answer.notes];
-  // These stay on a full screen.
-  const vitalNotes = [...warnings, ...answer.losses, ...pendingNotes(view, answer.diagnoses)];
-  const print = (
-    page: ExplainPrinter,
-    { groupsRows, showsDrawing, noteCount, showsLongFixes, showsOtherPartitions }: Detail,
-  ): void => {
-    const { displaced, printAdvice, more } = answer;
-    const startsWithLeaders = !first && !printAdvice && vitalNotes.length === 0 && displaced !== undefined;
-    if (first) printHeadline(page, first);
-    else if (startsWithLeaders) page.printPainted(displacedText(displaced), 'warning');
-    else if (!printAdvice) page.printPainted(answer.calm, notes.length > 0 ? 'heading' : 'good');
+  const forecast = forecastLines(description.forecast, view.nowMs, description.scope);
+  const opening = first ? openingOf(view, first, headline) : [];
+  const isOneOfMany = drawn !== undefined && opening.length === 0 && headline.count > 1;
+  const diagnosed = (isWhole ? answer.diagnoses : answer.diagnoses.slice(0, 1)).map(({ subject }) => subject);
+  const rows = otherRows(description, first, diagnosed);
+  const ofInternalTopics = drawn && isInternalTopic(drawn.topic) ? undefined : internalLine(description.internal);
+  const explainsLeaders = !first && headline.says === 'displaced' && displaced !== undefined;
+  // A fix that the window leaves out may have been the only warning of a loss.
+  const warningsFor = (isPriced: boolean) => startRiskNotes(view, answer.partitions, isPriced ? answer.diagnoses : []);
+  const [warnings, warningsWithoutFixes] = [warningsFor(true), printer.answerRows ? warningsFor(false) : []];
+  const vital = new Set([...answer.losses, ...pendingNotes(view, answer.diagnoses)].map(phraseKey));
+  const areInternalFailing = description.internal.some(({ effect }) => fails(effect));
+  const notes = [
+    ...answer.notes,
+    ...(ofInternalTopics && !areInternalFailing ? [ofInternalTopics] : []),
+    ...(displaced && !explainsLeaders && !isWhole ? [displacedText(displaced)] : []),
+  ];
+  const minorNotes = notes.filter((note) => !vital.has(phraseKey(note)));
+
+  const print = (page: ExplainPrinter, detail: Detail): void => {
+    const { groupsRows, showsDrawing, noteCount, maxFixes, showsOtherPartitions } = detail;
+    // Its sentence goes on with the command that starts a broker.
+    if (first?.kind === 'no-broker') printHeadline(page, first);
+    else page.printPainted(headline.text, headline.tone);
     page.beginBlock();
     for (const fact of first || isWhole ? [] : (answer.calmFacts ?? [])) page.printText(fact, blockIndent);
     page.beginBlock();
+    const showsOpening = showsOtherPartitions || !drawn;
+    for (const sentence of showsOpening ? opening : []) page.printText(sentence);
+    if (first && isOneOfMany && showsDrawing) page.printHeading(['For example {0}', first.subject]);
     for (const row of showsDrawing ? drawing : []) page.printWholeLine(row);
-    const insteadOfLongFix = showsLongFixes ? undefined : more[1];
-    if (first) printDiagnosis(page, first, { isWhole, groupsRows, insteadOfLongFix });
-    if (startsWithLeaders) printDisplacedLeaders(page, displaced, view.nowMs);
+    if (first) {
+      printDiagnosis(page, first, {
+        ...{ isWhole, groupsRows, maxFixes, forecast },
+        insteadOfLongFix: detail.showsLongFixes ? undefined : more[1],
+        drawnIds: showsDrawing ? (drawn?.replicas ?? []) : [],
+        namesSubject: isOneOfMany ? !showsDrawing : opening.length > 0 && !showsOpening,
+      });
+    } else printForecast(page, forecast);
+    if (explainsLeaders) printDisplacedLeaders(page, displaced, view.nowMs);
     if (isWhole) printDiagnoses(page, others, true);
     page.beginBlock();
     printAdvice?.(page);
 
-    const vital = new Set(vitalNotes.map(english));
-    const all = [...notes, ...(displaced && !startsWithLeaders && !isWhole ? [displacedText(displaced)] : [])];
-    const minor = all.filter((note) => !vital.has(english(note)));
-    const shown = [...all.filter((note) => !minor.includes(note)), ...minor.slice(0, noteCount)];
-    const diagnosed = (isWhole ? answer.diagnoses : answer.diagnoses.slice(0, 1)).map(({ subject }) => subject);
-    printAlso(
-      page,
-      answer.troubles.filter(({ partition }) => showsOtherPartitions && !diagnosed.includes(partition)),
-      first,
-      shown,
-    );
-    if (isWhole && displaced && !startsWithLeaders) {
+    printAlso(page, showsOtherPartitions ? rows : [], [
+      ...(Number.isFinite(maxFixes) ? warningsWithoutFixes : warnings),
+      ...notes.filter((note) => !minorNotes.includes(note)),
+      ...(ofInternalTopics && areInternalFailing && showsOtherPartitions ? [ofInternalTopics] : []),
+      ...minorNotes.slice(0, noteCount),
+    ]);
+    if (isWhole && displaced && !explainsLeaders) {
       page.beginBlock();
       page.printPainted(displacedText(displaced), 'warning');
       printDisplacedLeaders(page, displaced, view.nowMs);
     }
     page.beginBlock();
-    const hidden = all.length - shown.length;
-    if (!isWhole)
+    const hidden = minorNotes.length - noteCount;
+    if (!isWhole && detail.showsMore)
       page.printPainted(hidden > 0 ? ['More notes ({0}) and details: {1}', hidden, more[1]] : more, 'faint');
   };
+  const { answerRows } = printer;
   print(
     printer,
     isWhole
       ? { ...usualDetail, noteCount: Infinity }
-      : printer.fitting(usualDetail, printer.isLow ? cutsOfLowWindow : cuts, print),
+      : printer.fitting(usualDetail, answerRows ? cutsOfWindow : cuts, print, answerRows),
   );
+}
+
+/** The sentences of the first diagnosis that the first line has not said. */
+function openingOf(view: StoredCluster, diagnosis: Diagnosis, { says }: Headline): readonly Phrase[] {
+  const { kind, subject, sentences } = diagnosis;
+  if (kind === 'no-broker') return [];
+  if (kind === 'no-controller' || kind === 'absent-node')
+    return says === kind || says === 'coming-harm' ? [] : sentences;
+  const partition = partitionOf(view, diagnosis);
+  if (!partition || kind === 'waiting-move' || leadsInOldEpoch(view, partition)) return sentences;
+  if (says !== effectReader(view)(partition) && !(says === 'coming-harm' && kind === 'small-isr')) return sentences;
+  return isInternalTopic(partition.topic) && isOutage(kind) ? [outageOf(partition.topic, subject)] : [];
 }
 
 function partitionOf(view: StoredCluster, { kind, subject }: Diagnosis): Partition | undefined {
@@ -146,21 +200,37 @@ function drawingOf(printer: ExplainPrinter, view: StoredCluster, partition: Part
   });
 }
 
-/** A row for each kind of trouble in other partitions, and then the notes. */
-function printAlso(
-  printer: ExplainPrinter,
-  troubles: readonly Trouble[],
+interface OtherRow {
+  readonly effect: TroubleEffect;
+  readonly count: number;
+  /** The partition that has the most to add. */
+  readonly example: string;
+}
+
+/** A row for each effect in other partitions, unless the first line has counted them and they need the same fix. */
+function otherRows(
+  { partitions, headline }: Description,
   first: Diagnosis | undefined,
-  notes: readonly Phrase[],
-): void {
-  if (troubles.length + notes.length > 0) printer.beginBlock(['Also']);
-  const { paint, translate, columns = Infinity } = printer.canvas;
+  diagnosed: readonly string[],
+): readonly OtherRow[] {
   const alike = new Set(first?.troubles?.map(({ partition }) => partition));
-  const rows = troubleRows(troubles).map(({ label, isOutage, names }) => [
-    translate(countPhrase(names.length, 'partition')),
-    paint[isOutage ? 'bad' : 'warning'](translate(label)),
-    // A partition with other obstacles has more to tell.
-    explainCommand(names.find((name) => !alike.has(name)) ?? names[0]!),
+  const rows: OtherRow[] = [];
+  for (const { effect, partitions: members } of effectGroups(partitions)) {
+    const names = partitionNames(members).filter((name) => !diagnosed.includes(name));
+    const unlike = names.find((name) => !alike.has(name));
+    if (names.length > 0 && (unlike || effect !== headline.says))
+      rows.push({ effect, count: names.length, example: unlike ?? names[0]! });
+  }
+  return rows;
+}
+
+function printAlso(printer: ExplainPrinter, others: readonly OtherRow[], notes: readonly Phrase[]): void {
+  if (others.length + notes.length > 0) printer.beginBlock(['Also']);
+  const { paint, translate, columns = Infinity } = printer.canvas;
+  const rows = others.map(({ effect, count, example }) => [
+    count === 1 ? example : translate(countPhrase(count, 'partition')),
+    paint[toneOf(effect)](translate(effectLabel(effect))),
+    translate(explainCommand(example)),
   ]);
   const margin = ' '.repeat(blockIndent);
   const fits = alignedRows(rows).every((row) => displayWidth(margin + row) <= columns);

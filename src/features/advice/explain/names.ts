@@ -3,6 +3,7 @@ import { printEnvelope } from '../../../base/text/envelope';
 import { isKorean, nameInKoreanQuery } from '../../../base/text/korean/queries';
 import { english, type Phrase } from '../../../base/text/phrase';
 import { fileSystem } from '../../../host/host';
+import { isBelowMinIsr } from '../../../sim/log/replication';
 import { findPartition } from '../../../sim/model/findPartition';
 import { offsetsTopic } from '../../../sim/model/topicNames';
 import { existingPartition } from '../../../sim/operations/operation';
@@ -10,8 +11,10 @@ import { pathExists } from '../../../storage/store/clusterFile';
 import { currentActivity } from '../../common/activity/current';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { withOtherFolders } from '../../common/command/hints/noCluster';
+import { explainCommand } from '../../common/command/hints/suggestedCommand';
 import { userLanguage } from '../../common/command/language';
 import { inEnglish } from '../../common/command/printing/claimData';
+import { forecastOf, noChange } from '../../views/description/forecast';
 import { explainBroker } from './cluster/brokerPage';
 import { explainCluster } from './cluster/clusterPage';
 import { displacedLeaders } from './cluster/displacedLeaders';
@@ -27,10 +30,11 @@ import { KoreanSearch } from './glossary/search';
 import { settingPages } from './glossary/settings';
 import { printTerm, type TermAnswer, termAnswer } from './glossary/termPage';
 import { explainLine, isKnownLine } from './logLines/lines';
-import type { ExplainOptions } from './options';
+import type { ExplainOptions, PlanKind } from './options';
 import { explainPartition } from './partition/partition';
 import { printPartition } from './partition/partitionPage';
 import { ExplainPrinter } from './printer';
+import { moreReplicas, replicaReplacement, underMinimumLike } from './repairs/reassignmentPlans';
 
 interface NameOptions extends ExplainOptions {
   labThatTeaches(packageFolder: string, meansTerm: (spelling: string) => boolean, language: string): TermAnswer['lab'];
@@ -44,12 +48,27 @@ const looksLikePartition = /^.+-\d{1,9}$/;
  * @returns an error message if the command line is wrong
  */
 export async function explain(context: CliContext, name: string, options: NameOptions): Promise<string | undefined> {
+  if (options.plan) return printPlan(context, name, options.plan);
   if (options.line !== undefined) return explainLine(context, options.line, options);
   if (name !== '') return explainSubject(context, subjectOf(name), options);
   refuseIfClusterIsHidden();
   requireCluster(context);
   await explainCluster(context, options);
   return undefined;
+}
+
+/** `--plan`: the content of plan.json for a fix whose plan is too long for the screen. */
+function printPlan(context: CliContext, name: string, kind: PlanKind): undefined {
+  refuseIfClusterIsHidden();
+  requireCluster(context);
+  if (!looksLikePartition.test(name)) throw new CliRefusal(['--plan needs a partition, such as orders-0']);
+  const repair = context.open().read((view) => {
+    const partition = existingPartition(view, parsePartitionName(name)!);
+    if (kind === 'replace-replicas') return replicaReplacement(view, partition);
+    return isBelowMinIsr(view, partition) ? moreReplicas(view, underMinimumLike(view, partition)) : undefined;
+  });
+  if (!repair?.plan) throw new CliRefusal(['{0} has no such fix now. See: {1}', name, explainCommand(name)]);
+  context.print(`${repair.plan}\n`);
 }
 
 /** The usual advice, `kafka-lab init`, would make a healthy cluster with nothing to explain. */
@@ -190,12 +209,13 @@ async function showPartition(context: CliContext, name: string, options: Explain
   const { format, lang, all: isWhole = false } = options;
   const printer = await ExplainPrinter.open(context, lang);
   const translate = format === 'json' ? english : printer.translate;
-  const answer = await explainPartition(context, parsePartitionName(name)!, translate, options);
+  const forecast = format === 'json' ? noChange : await forecastOf(context);
+  const answer = await explainPartition(context, parsePartitionName(name)!, translate, { ...options, forecast });
   if (format === 'json') return printEnvelope(context.print, 'explain', inEnglish(answer));
   const needsTrials = isWhole || answer.diagnoses.length === 0;
   const displaced =
     answer.preferred && (await displacedLeaders(context, (each) => partitionText(each) === name, needsTrials));
-  return context.open().read((view) => printPartition(printer, view, answer, { isWhole, displaced }));
+  return context.open().read((view) => printPartition(printer, view, answer, { isWhole, displaced, forecast }));
 }
 
 function partitionExists(context: CliContext, name: string): boolean {

@@ -1,5 +1,8 @@
 import type { FormatOption } from '../../common/command/printing/output';
 
+export const planKinds = ['more-replicas', 'replace-replicas'] as const;
+export type PlanKind = (typeof planKinds)[number];
+
 export interface ExplainOptions extends FormatOption {
   /** The language of the explanation, such as "ko". */
   readonly lang?: string;
@@ -7,4 +10,6 @@ export interface ExplainOptions extends FormatOption {
   readonly line?: string;
   /** Prints more than fits the screen. Without a name, it also diagnoses more causes. */
   readonly all?: boolean;
+  /** Prints only the reassignment plan of this fix. */
+  readonly plan?: PlanKind;
 }

@@ -12,7 +12,7 @@ import { ShownCommands } from '../../common/command/hints/shownCommands';
 import { userLanguage } from '../../common/command/language';
 import type { Canvas } from '../../common/command/printing/canvas';
 import { proseColumns } from '../../common/command/printing/proseColumns';
-import { freeRows } from '../../common/command/printing/scrolling';
+import { freeRows, lessonRows, rowsOfLine, windowRows } from '../../common/command/printing/scrolling';
 import { CauseHeadings } from '../../views/status/causeHeadings';
 
 const minColumns = 40;
@@ -92,7 +92,7 @@ export class ExplainPrinter {
       this.needsGap = false;
       this.printBlankLine();
     }
-    this.rowCount++;
+    this.rowCount += rowsOfLine(line, this.context.columns ?? Infinity);
     if (!this.isSilent) this.context.out(line);
   }
 
@@ -110,9 +110,9 @@ export class ExplainPrinter {
     whole: Detail,
     cuts: readonly Partial<Detail>[],
     print: (printer: ExplainPrinter, detail: Detail) => void,
+    rows = Number.isFinite(this.rowsLeft) ? this.rowsLeft : rowsInPipe - this.rowCount,
   ): Detail {
     let detail = whole;
-    const rows = Number.isFinite(this.rowsLeft) ? this.rowsLeft : rowsInPipe - this.rowCount;
     for (const cut of cuts) {
       if (this.rowsOf((silent) => print(silent, detail)) <= rows) break;
       detail = { ...detail, ...cut };
@@ -120,9 +120,14 @@ export class ExplainPrinter {
     return detail;
   }
 
-  /** Whether the window has fewer than 24 rows, as in the web app. */
-  get isLow(): boolean {
-    return freeRows(this.context) < rowsInPipe;
+  /**
+   * The rows that an answer may fill, so that its first line stays in view. In a low window, as in the web app, the
+   * typed command may scroll away. Undefined in a pipe.
+   */
+  get answerRows(): number | undefined {
+    const rows = windowRows(this.context);
+    if (!Number.isFinite(rows) || this.context.columns === undefined) return undefined;
+    return rows - (rows < lessonRows ? 1 : 2);
   }
 
   /** The rows that are left on the screen. Infinite in a pipe. */

@@ -148,7 +148,7 @@ export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: b
 
 export function resumeText(frozenIds: readonly number[]): Phrase {
   const command = offeredCommand('recovery', ['fault', 'resume', ...frozenIds]);
-  return ['Some replicas are on frozen brokers. Before the rolling restart, run: {0}', command];
+  return ['Some replicas are on paused brokers. Before the rolling restart, run: {0}', command];
 }
 
 /** Groups the partitions of a topic that have the same outage. The groups keep the order of the input. */

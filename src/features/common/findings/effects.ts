@@ -99,7 +99,7 @@ export function lostMajority(view: StoredCluster): readonly Effect[] {
   if (all.length === 0 || largest.length >= needed) return [];
   const names = all.filter((voter) => !largest.includes(voter)).map(({ id }) => String(id));
   const states = all.flatMap((voter): Phrase[] => {
-    const state = { running: '{0} is cut off', paused: '{0} is frozen' } as const;
+    const state = { running: '{0} is cut off', paused: '{0} is paused' } as const;
     return largest.includes(voter)
       ? []
       : [[state[voter.process as keyof typeof state] ?? '{0} is not running', ['node {0}', voter.id]]];

@@ -103,11 +103,14 @@ export function outageOf(topic: string, partition?: string): Phrase {
 
 /** Whether the coordinator that leads a partition of Kafka's own topics can complete a write. */
 export function storesState(view: ClusterView, partition: Partition): boolean {
-  if (!hasActiveLeader(view, partition)) return false;
-  // With offsets.commit.required.acks=1, a commit needs only the leader.
-  const needsOnlyLeader =
-    partition.topic === offsetsTopic && !runsNewCoordinator(view) && coordinatorAcks(view, partition) === 1;
-  return needsOnlyLeader || confirmsWrites(view, partition);
+  return (
+    hasActiveLeader(view, partition) && (commitsNeedOnlyLeader(view, partition) || confirmsWrites(view, partition))
+  );
+}
+
+/** Whether this is a partition of the offsets topic, and its coordinator has offsets.commit.required.acks=1. */
+export function commitsNeedOnlyLeader(view: ClusterView, partition: Partition): boolean {
+  return partition.topic === offsetsTopic && !runsNewCoordinator(view) && coordinatorAcks(view, partition) === 1;
 }
 
 /** The internal topics that do not exist yet and cannot be created. */

@@ -189,7 +189,7 @@ function scanTopic(
     counts.add(health);
     const isSilent = facts.silent.has(texts.leader);
     const rank = rankOf(health, isSilent);
-    if (scope && rank !== healthyRank) problemCounts.add(health, isSilent);
+    if (scope && rank !== healthyRank) problemCounts.add(health);
     if (!scope || (rank === healthyRank && onlyProblems)) continue;
     const list = listedByRank[byName ? 0 : rank]!;
     if (list.length < maxPartitions) list.push(partitionOverview(view, topic, texts, health, facts));

@@ -6,19 +6,16 @@ export interface PartitionProblem {
   readonly brokerIds: readonly number[];
 }
 
-const problemKinds = ['offline', 'silent', 'underMinIsr', 'lost', 'outOfSync', 'displaced'] as const;
+const problemKinds = ['lost', 'outOfSync', 'displaced'] as const;
 
-/** Counts partitions by their problems. A partition can have several. */
+/** Counts partitions by the problems that clients do not notice. A partition can have several. */
 export class ProblemCounts {
   readonly byKey = new Map<string, PartitionProblem & { count: number }>();
 
-  /** @param isSilent its leader does not answer the user's clients */
-  add(partition: PartitionFacts, isSilent: boolean): void {
-    const { offline, underMinIsr, lostRecords, underReplicated, leader, replicas, isr } = partition;
+  add(partition: PartitionFacts): void {
+    const { offline, lostRecords, underReplicated, leader, replicas, isr } = partition;
     if (lostRecords > 0) this.count('lost');
-    if (offline || leader === null) return this.count('offline');
-    if (isSilent) this.count('silent', leader);
-    if (underMinIsr) this.count('underMinIsr');
+    if (offline || leader === null) return;
     for (const id of underReplicated ? replicas : []) if (!isr.includes(id)) this.count('outOfSync', id);
     if (leader !== replicas[0]) this.count('displaced', leader, replicas[0]!);
   }
@@ -31,7 +28,7 @@ export class ProblemCounts {
   }
 }
 
-interface PartitionFacts extends Readonly<Record<'offline' | 'underMinIsr' | 'underReplicated', boolean>> {
+interface PartitionFacts extends Readonly<Record<'offline' | 'underReplicated', boolean>> {
   readonly leader: number | null;
   readonly replicas: readonly number[];
   readonly isr: readonly number[];

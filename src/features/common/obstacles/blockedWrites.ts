@@ -4,7 +4,7 @@ import { effectiveMinIsr, hasActiveLeader, isFetchingFrom } from '../../../sim/l
 import type { Partition } from '../../../sim/model/cluster';
 import { allowedLagMs } from '../../../sim/model/effectiveConfig';
 import { asKnownToLeader, roundTripMs } from '../../../sim/model/linkedNodes';
-import { healthOf } from '../../../sim/model/partitionHealth';
+import { healthOf, isIsrTooSmall } from '../../../sim/model/partitionHealth';
 import type { ClusterView } from '../../../sim/model/turn';
 
 /** Whether a write with acks=all is confirmed without a change of the ISR. */
@@ -31,4 +31,9 @@ export function hangingFollowers(view: ClusterView, partition: Partition): reado
   const isTooSlow = (id: number) =>
     view.delays().length > 0 && roundTripMs(view, id, leader) > allowedLagMs(view, leader);
   return isr.filter((id) => id !== leader && (!isFetchingFrom(view, partition, id) || isTooSlow(id)));
+}
+
+/** Whether the partition has fewer replicas than acks=all needs, so that even a full ISR is too small. */
+export function hasFewReplicas(view: ClusterView, partition: Partition): boolean {
+  return isIsrTooSmall(partition.replicas, effectiveMinIsr(view, partition));
 }

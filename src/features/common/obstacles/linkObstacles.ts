@@ -13,6 +13,11 @@ const peers = {
   zookeeper: 'ZooKeeper',
 } as const;
 
+/** The other end of a link that is cut or slow. */
+export function peerName(view: ClusterView, other: number | keyof typeof peers): Phrase {
+  return typeof other === 'number' ? nodeName(view, other) : peers[other];
+}
+
 export function linkObstacle(
   view: ClusterView,
   fault: (FaultOf<'cut'> | FaultOf<'delay'>) & { readonly sinceMs?: number },
@@ -24,7 +29,7 @@ export function linkObstacle(
     kind,
     nodes: isNode ? [node, other] : [node],
     sinceMs,
-    text: [sentence, nodeName(view, node), isNode ? nodeName(view, other) : peers[other]],
+    text: [sentence, nodeName(view, node), peerName(view, other)],
     removal: { by: 'ending-fault', fault },
   };
 }

@@ -60,7 +60,7 @@ function nodeLeftovers(view: ClusterView, before: ClusterState): readonly Findin
   const findings: Finding[] = [];
   if (frozen.length > 0) {
     const command = offeredCommand('recovery', ['fault', 'resume', ...frozen.map(({ id }) => id)]);
-    findings.push({ text: ['Still frozen: {0}. To resume: {1}', nodesPhrase(frozen), command], tone: 'warning' });
+    findings.push({ text: ['Still paused: {0}. To resume: {1}', nodesPhrase(frozen), command], tone: 'warning' });
   }
   if (down.length > 0) findings.push({ text: ['Still down: {0}.', nodesPhrase(down)], tone: 'faint' });
   return findings;

@@ -8,6 +8,7 @@ import { isBroker, isConsideredAlive, servingBrokerIds } from '../../../sim/mode
 import type { ClusterView } from '../../../sim/model/turn';
 import { isZooKeeperStopped, zooKeeperOutage } from '../../../sim/model/zooKeeperState';
 import { clientLocation } from '../../../storage/sessions/clientPlace';
+import { processWord } from '../../common/command/cluster/replicaState';
 import type { Downtime } from './downtimes';
 import { type Finding, sentences } from './finding';
 import type { ClusterState } from './states';
@@ -17,7 +18,8 @@ const maxNamedIds = 6;
 /** What can happen to a node, the worst first. Each has a sentence for one node, and one for several. */
 const nodeChanges = {
   killed: ['{0} has crashed.', '{0} have crashed.'],
-  paused: ['{0} is frozen.', '{0} are frozen.'],
+  exited: ['{0} has exited with an error.', '{0} have exited with an error.'],
+  paused: ['{0} is paused.', '{0} are paused.'],
   stopped: ['{0} has stopped.', '{0} have stopped.'],
   expired: ['The session of {0} has ended.', 'The sessions of {0} have ended.'],
   removed: ['{0} is removed.', '{0} are removed.'],
@@ -28,13 +30,13 @@ const nodeChanges = {
     '{0} have restarted, but have not joined the cluster.',
   ],
   restarted: ['{0} has restarted.', '{0} have restarted.'],
-  resumed: ['{0} was frozen for a while.', '{0} were frozen for a while.'],
+  resumed: ['{0} was paused for a while.', '{0} were paused for a while.'],
   joined: ['{0} has joined the cluster.', '{0} have joined the cluster.'],
 } as const satisfies Readonly<Record<string, readonly [Sentence, Sentence]>>;
 
 type NodeChange = keyof typeof nodeChanges;
 
-const outages: readonly NodeChange[] = ['killed', 'paused', 'stopped'];
+const outages: readonly NodeChange[] = ['killed', 'exited', 'paused', 'stopped'];
 
 function changeOf(
   before: ClusterNode | undefined,
@@ -76,10 +78,14 @@ export function nodeFindings(
   };
   const nodeIn = ({ nodes }: ClusterState, id: number) => nodes.find((node) => node.id === id);
   const all = [...after.nodes, ...before.nodes.filter(({ id }) => !nodeIn(after, id))];
+  const changeOfNode = (id: number): NodeChange | undefined => {
+    const change = changeOf(nodeIn(before, id), nodeIn(after, id), wasOnlyFrozen(id));
+    return change === 'killed' && processWord(view, nodeIn(after, id)!) === 'exited' ? 'exited' : change;
+  };
   const findings: Finding[] = [];
   let hasNamedAddresses = false;
   for (const change of Object.keys(nodeChanges) as NodeChange[]) {
-    const nodes = all.filter(({ id }) => changeOf(nodeIn(before, id), nodeIn(after, id), wasOnlyFrozen(id)) === change);
+    const nodes = all.filter(({ id }) => changeOfNode(id) === change);
     if (nodes.length === 0) continue;
     const [forOne, forSeveral] = nodeChanges[change];
     const namesAddresses: boolean = !hasNamedAddresses && outages.includes(change) && nodes.some(isBroker);

@@ -1,10 +1,8 @@
 import type { Phrase } from '../../../base/text/phrase';
-import { noLeader, type Partition } from '../../../sim/model/cluster';
+import { noLeader } from '../../../sim/model/cluster';
 import type { ClusterView } from '../../../sim/model/turn';
-import { Reachability } from '../../../sim/story/reachability';
-import { clientPlace } from '../../../storage/sessions/clientPlace';
 import { explainCommand } from '../../common/command/hints/suggestedCommand';
-import { confirmsWrites } from '../../common/obstacles/blockedWrites';
+import { effectReader, fails } from '../description/effect';
 import { type Finding, sentences } from './finding';
 import { type LeaderTeller, leaderList } from './leaders';
 import {
@@ -82,12 +80,14 @@ function namedFindings(
       continue;
     }
     const isrSentence = after.isr.length === 1 ? '{0} of {1} replicas is in sync.' : '{0} of {1} replicas are in sync.';
-    const hasRecovered = (before.hasNoLeader || before.refusesWrites) && takesUsersWrites(view, partition);
+    const effect = effectReader(view)(partition);
+    const hasRecovered = (before.hasNoLeader || before.refusesWrites) && !fails(effect);
     const facts: readonly (Phrase | false)[] = [
       hasNewLeader(group) && election,
       tellsIsr && [isrSentence, after.isr.length, after.replicas.length],
       hasNewReplicas(group) && ['The replicas are {0} now.', after.replicas.join()],
       after.refusesWrites && ['Writes with acks=all fail: they need {0}.', after.minIsr],
+      effect === 'refused-and-unread' && ['Consumers get nothing new.'],
       hasRecovered && ['Writes with acks=all work again.'],
     ];
     const [first, ...others] = facts.filter((fact) => fact !== false);
@@ -96,11 +96,6 @@ function namedFindings(
     findings.push({ ...finding, text, ...(after.refusesWrites && { tone: 'bad' }) });
   }
   return findings;
-}
-
-function takesUsersWrites(view: ClusterView, partition: Partition): boolean {
-  if (!confirmsWrites(view, partition)) return false;
-  return !new Reachability(view).whyUnreachable(clientPlace(), view.node(partition.leader)!);
 }
 
 /** Each number is that of the present, so that `kafka-topics --describe` confirms it. */

@@ -17,7 +17,7 @@ import type { Omissions } from './omissions';
 import type { ClusterOverview } from './overview';
 import { compactPartitionTable } from './partitionTable';
 import type { StatusLayout } from './screen';
-import { summaryLines, type Warnings } from './summary';
+import { answerBlocks, footerLines, summaryLines, type Warnings } from './summary';
 
 /** What `status` shows beside the overview. */
 export interface StatusFacts extends Warnings {
@@ -34,7 +34,7 @@ export interface StatusFacts extends Warnings {
 
 const maxOffsetProblems = 3;
 
-/** The whole text of `status`. The end of an output is always on the screen, so the summary is there. */
+/** The whole text of `status`: the answer, the partitions, the brokers, and what else is wrong. */
 export function statusLines(
   overview: ClusterOverview,
   facts: StatusFacts,
@@ -43,16 +43,17 @@ export function statusLines(
 ): readonly string[] {
   const { omitted } = layout;
   const isCut = !facts.onlyProblems && overview.partitions.length < overview.partitionCount;
-  const problems = isCut ? problemRows(facts.topics) : [];
+  const problems = isCut ? problemRows(facts.description, facts.topics) : [];
   return inBlocks([
-    brokerLines(overview, omitted, canvas),
+    ...answerBlocks(facts.description, overview, canvas),
     problems.length > 0 ? problemTable(problems, facts.topics.length, canvas) : [],
     partitionLines(overview, facts, layout, canvas),
+    brokerLines(overview, omitted, canvas),
     groupLines(overview.groups, omitted, canvas),
     offsetProblemLines(facts.offsetProblems, canvas),
+    [...(omitted.has('risks') ? [] : facts.notEnforced), ...summaryLines(overview, facts, omitted, canvas)],
     latestEventLines(overview, omitted, canvas),
-    omitted.has('risks') ? [] : facts.notEnforced,
-    summaryLines(overview, facts, omitted, canvas),
+    omitted.has('footer') ? [] : footerLines(overview, ['Why: kafka-lab explain    History: kafka-lab events'], canvas),
   ]);
 }
 
@@ -113,7 +114,7 @@ function* latestEventLines({ events, nowMs }: ClusterOverview, omitted: Omission
   const candidates = omitted.has('ordinaryEvents') ? events.filter(isProblem) : events;
   if (candidates.length === 0 || omitted.has('events')) return;
   const count = omitted.has('olderEvents') ? 2 : candidates.length;
-  yield `${paint.heading(translate(['What happened last']))} ${paint.faint(translate(['(more: kafka-lab events)']))}`;
+  yield paint.heading(translate(['What happened last']));
   const shown = mostUrgent(candidates.toReversed(), count, eventUrgency).toReversed();
   yield* eventLines(shown, canvas, { isBrief: true, shownClockMs: nowMs });
 }
@@ -219,7 +220,7 @@ export function* offsetProblemLines(
 
 function* partitionLines(
   overview: ClusterOverview,
-  { onlyProblems, server }: StatusFacts,
+  { onlyProblems, server, description }: StatusFacts,
   layout: StatusLayout,
   canvas: Canvas,
 ): Iterable<string> {
@@ -227,18 +228,18 @@ function* partitionLines(
   const partitions = overview.partitions.slice(0, layout.partitions);
   const { paint, translate } = canvas;
   if (brokers.length === 0) {
-    if (!overview.compose) yield translate(['No brokers yet. Start one with: kafka-server-start FILE']);
+    if (!overview.compose) yield translate(['Start one with: kafka-server-start FILE']);
     return;
   }
   if (partitionCount === 0) {
-    yield translate(['No topics yet. Create one with:']);
+    yield translate(['Create a topic with:']);
     const create = `  kafka-topics --bootstrap-server ${server()} --create --topic orders`;
     const liveCount = brokers.filter(({ state }) => state === 'alive').length;
     const replicas = `--partitions 3 --replication-factor ${Math.min(3, liveCount || brokers.length)}`;
     yield* usesWindowsShell() ? [`${create} ${replicas}`] : [`${create} \\`, `    ${replicas}`];
     return;
   }
-  if (partitions.length > 0) yield* compactPartitionTable(partitions, brokers, canvas);
+  if (partitions.length > 0) yield* compactPartitionTable(partitions, description, canvas);
   const remaining = partitionCount - partitions.length;
   if (remaining === 0) return;
   const count = countPhrase(remaining, 'partition');

@@ -10,6 +10,10 @@ import { nameList } from '../../common/findings/effects';
 import type { TopicCounts } from '../../common/findings/partitions';
 import type { PartitionProblem } from '../../common/findings/problemCounts';
 import { type PartitionRoles, RoleCounter } from '../../common/findings/roles';
+import { effectGroups, partitionCount } from '../description/description';
+import { fails } from '../description/effect';
+import type { Description } from '../description/headline';
+import { effectLabel } from '../description/wording';
 
 // The tables for a cluster whose partitions do not fit a screen.
 
@@ -19,17 +23,37 @@ const maxBarColumns = 12;
 const maxTopicColumns = 32;
 
 /** Equal problems of all topics. */
-export interface ProblemRow extends PartitionProblem {
+export interface ProblemRow {
+  readonly kind: 'failure' | PartitionProblem['kind'];
+  readonly label: Phrase;
+  readonly tone: keyof Paint;
   readonly count: number;
   readonly topics: readonly string[];
 }
 
+const problemWords = {
+  lost: ['lost records', 'bad'],
+  outOfSync: ['broker {0} is out of sync', 'warning'],
+  displaced: ['led by {0}, not {1}', 'faint'],
+} as const satisfies Record<PartitionProblem['kind'], readonly [Sentence, keyof Paint]>;
+
 /** The worst comes first. */
-export function problemRows(topics: readonly TopicCounts[]): readonly ProblemRow[] {
+export function problemRows(description: Description, topics: readonly TopicCounts[]): readonly ProblemRow[] {
+  const failures = effectGroups(description.partitions)
+    .filter(({ effect }) => fails(effect))
+    .map(
+      ({ effect, partitions }): ProblemRow => ({
+        kind: 'failure',
+        label: effectLabel(effect),
+        tone: 'bad',
+        count: partitionCount(partitions),
+        topics: [...new Set(partitions.map(({ topic }) => topic))],
+      }),
+    );
   const all = topics.flatMap(({ name, problemCounts }) =>
     Array.from(problemCounts.byKey, ([key, problem]) => ({ key, name, problem })),
   );
-  return Array.from(groupBy(all, ({ key }) => key).values(), (alike) => ({
+  const others = Array.from(groupBy(all, ({ key }) => key).values(), (alike) => ({
     ...alike[0]!.problem,
     count: alike.reduce((sum, { problem }) => sum + problem.count, 0),
     topics: alike.map(({ name }) => name),
@@ -40,16 +64,14 @@ export function problemRows(topics: readonly TopicCounts[]): readonly ProblemRow
       ({ brokerIds }) => brokerIds[0] ?? 0,
     ),
   );
+  return [
+    ...failures,
+    ...others.map(({ kind, brokerIds, count, topics }): ProblemRow => {
+      const [sentence, tone] = problemWords[kind];
+      return { kind, label: [sentence, ...brokerIds], tone, count, topics };
+    }),
+  ];
 }
-
-const problemWords = {
-  offline: ['offline', 'bad'],
-  silent: ['leader {0} does not answer', 'bad'],
-  underMinIsr: ['under min ISR', 'bad'],
-  lost: ['lost records', 'bad'],
-  outOfSync: ['broker {0} is out of sync', 'warning'],
-  displaced: ['led by {0}, not {1}', 'faint'],
-} as const satisfies Record<PartitionProblem['kind'], readonly [Sentence, keyof Paint]>;
 
 export function problemTable(rows: readonly ProblemRow[], topicCount: number, canvas: Canvas): Iterable<string> {
   const { paint, translate, columns } = canvas;
@@ -58,10 +80,11 @@ export function problemTable(rows: readonly ProblemRow[], topicCount: number, ca
     const list = names.slice(0, maxTopicColumns).join(', ');
     return list.length <= maxTopicColumns || names.length === 1 ? list : firstNames(names, 1, '{0} and {1} more');
   };
-  const cells = rows.map(({ kind, brokerIds, count, topics }) => {
-    const [sentence, tone] = problemWords[kind];
-    return [paint[tone](translate([sentence, ...brokerIds])), String(count), translate(topicsText(topics))];
-  });
+  const cells = rows.map(({ label, tone, count, topics }) => [
+    paint[tone](translate(label)),
+    String(count),
+    translate(topicsText(topics)),
+  ]);
   const head: readonly Phrase[] = [['Problem'], ['Partitions'], ['Topics']];
   return tableLines(paint, head.map(translate), () => cells, columns);
 }

@@ -1,13 +1,12 @@
-import { modeNames } from '../../../base/profiles/profiles';
-import { countPhrase, type Phrase } from '../../../base/text/phrase';
-import { shortTimeText } from '../../../base/text/timeText';
+import type { Phrase } from '../../../base/text/phrase';
 import { suggested } from '../../common/command/hints/suggestedCommand';
 import type { Canvas } from '../../common/command/printing/canvas';
 import { brokersInShort, groupLines, inBlocks, offsetProblemLines, type StatusFacts } from './draw';
-import { balanceRows, balanceTable, joinedRows, type ProblemRow, problemRows, problemTable } from './largeCluster';
+import { balanceRows, balanceTable, joinedRows, problemRows, problemTable } from './largeCluster';
 import type { Omission, Omissions } from './omissions';
+import { inFooter } from './omissions';
 import type { ClusterOverview } from './overview';
-import { clientsWork, summaryLines } from './summary';
+import { answerBlocks, footerLines, summaryLines } from './summary';
 
 /** How much of the screen of a large cluster is drawn. */
 interface Detail {
@@ -29,13 +28,18 @@ export function largeStatusLines(
   fits: (lines: readonly string[]) => boolean,
 ): readonly string[] {
   const { paint, translate } = canvas;
-  const [brokers, problems] = [balanceRows(overview.brokers, facts.topics), problemRows(facts.topics)];
+  const [brokers, problems] = [
+    balanceRows(overview.brokers, facts.topics),
+    problemRows(facts.description, facts.topics),
+  ];
+  const topic = problems[0]?.topics[0] ?? facts.topics[0]!.name;
+  const more: Phrase = ['Why: kafka-lab explain    One topic: {0}', suggested`kafka-lab status ${topic}`];
   const draw = ({ omitted, joinsBrokers, hasFooter, brokerCount, problemCount }: Detail): readonly string[] => {
     const rows = joinsBrokers ? joinedRows(brokers) : brokers;
     const unlisted = rows.slice(brokerCount).flatMap((row) => row.brokers);
     const hiddenProblems = problems.length - problemCount;
     return inBlocks([
-      [headline(overview, facts, problems, canvas)],
+      ...answerBlocks(facts.description, overview, canvas),
       [
         ...(brokerCount > 0 ? balanceTable(rows.slice(0, brokerCount), canvas) : []),
         ...(unlisted.length > 0 ? [brokersInShort(unlisted, brokerCount > 0, canvas)] : []),
@@ -47,10 +51,10 @@ export function largeStatusLines(
       groupLines(overview.groups, omitted, canvas),
       offsetProblemLines(facts.offsetProblems, canvas),
       [...(omitted.has('risks') ? [] : facts.notEnforced), ...summaryLines(overview, facts, omitted, canvas)],
-      hasFooter ? footer(overview, problems[0]?.topics[0] ?? facts.topics[0]!.name, canvas) : [],
+      hasFooter ? footerLines(overview, more, canvas) : [],
     ]);
   };
-  const always: readonly Omission[] = ['identity', 'clock', 'healthyController', 'counts', 'manyGroups'];
+  const always: readonly Omission[] = [...inFooter, 'manyGroups'];
   let detail: Detail = {
     omitted: new Set(always),
     joinsBrokers: false,
@@ -79,45 +83,3 @@ export function largeStatusLines(
 
 /** No screen has room for more rows of one table. */
 const maxRows = 100;
-
-function headline(
-  overview: ClusterOverview,
-  facts: StatusFacts,
-  problems: readonly ProblemRow[],
-  { paint, translate }: Canvas,
-): string {
-  const { partitionCount: total, topicCount, lostRecords } = overview;
-  const { offline, underMinIsr, underReplicated, notPreferred } = overview.problems;
-  const silent = problems.reduce((sum, { kind, count }) => sum + (kind === 'silent' ? count : 0), 0);
-  const answers = [
-    [offline, 'Offline: {0} of {1} partitions.', paint.bad],
-    [silent, 'The leader does not answer in {0} of {1} partitions.', paint.bad],
-    [underMinIsr, 'Under min ISR: {0} of {1} partitions.', paint.bad],
-    [underReplicated, 'Under-replicated: {0} of {1} partitions.', paint.warning],
-    [notPreferred, 'Not led by the preferred leader: {0} of {1} partitions.', paint.warning],
-  ] as const;
-  const [count, sentence, colour] = answers.find(([count]) => count > 0) ?? [];
-  const hasNoFailure = clientsWork(overview, facts);
-  const totals: Phrase = ['{0}, {1}', countPhrase(topicCount, 'topic'), countPhrase(total, 'partition')];
-  const works = hasNoFailure && offline + silent + underMinIsr === 0;
-  const state = sentence
-    ? colour(translate(works ? ['{0} Writes and reads work.', [sentence, count, total]] : [sentence, count, total]))
-    : translate(totals);
-  if (lostRecords === 0) return !sentence && works ? paint.good(translate(['{0}: no problems', totals])) : state;
-  const loss: Phrase = ['{0} lost after an acknowledgement (kafka-lab ledger)', countPhrase(lostRecords, 'record')];
-  return `${state}${sentence ? '' : ':'} ${paint.bad(translate(loss))}`;
-}
-
-function footer(
-  { kafkaVersion, mode, controller, nowMs }: ClusterOverview,
-  topic: string,
-  canvas: Canvas,
-): readonly string[] {
-  const { paint, translate } = canvas;
-  const release = `Kafka ${kafkaVersion} (${modeNames[mode]})`;
-  const parts = [release, ...(controller.available ? [translate(['controller {0}', controller.id!])] : [])];
-  return [
-    [...parts, shortTimeText(nowMs, nowMs)].join(', '),
-    translate(['Why: kafka-lab explain    One topic: {0}', suggested`kafka-lab status ${topic}`]),
-  ].map((line) => paint.faint(line));
-}

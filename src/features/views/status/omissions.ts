@@ -3,23 +3,27 @@
  * user has asked for.
  */
 export const omissionOrder = [
-  'identity', // the release and the cluster id
   'manyGroups',
   'olderEvents',
   'healthyBrokers',
   'mostGroups',
   'ordinaryEvents',
-  'clock',
-  'healthyController',
   'risks', // with the settings that are not enforced
+  'footer',
   'brokerTable',
-  'preferredLeaders', // their count, beside worse problems
   'events',
   'groups',
 ] as const;
 
-/** A large cluster has the `counts` of its partitions in its first line. `brokers` go only for a named topic. */
-export type Omission = (typeof omissionOrder)[number] | 'counts' | 'brokers';
+/** The footer has these in short. Only `status --all` and `watch` have their lines. */
+export const inFooter = [
+  'identity', // the release and the cluster id
+  'clock',
+  'healthyController',
+] as const;
+
+/** `brokers` go only for a named topic. */
+export type Omission = (typeof omissionOrder)[number] | (typeof inFooter)[number] | 'brokers';
 export type Omissions = ReadonlySet<Omission>;
 
 export const noOmissions: Omissions = new Set();

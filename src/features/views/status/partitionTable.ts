@@ -1,48 +1,50 @@
+import { partitionText } from '../../../base/protocol/topicPartition';
 import { displayWidth } from '../../../base/text/columns';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { tableLines } from '../../../base/text/table';
 import { isIsrTooSmall } from '../../../sim/model/partitionHealth';
 import type { Canvas } from '../../common/command/printing/canvas';
-import type { BrokerOverview } from '../../common/findings/brokers';
 import type { PartitionOverview } from '../../common/findings/partitions';
+import { partitionNames } from '../description/description';
+import type { PartitionEffect } from '../description/effect';
+import { fails } from '../description/effect';
+import type { Description } from '../description/headline';
+import { effectLabel } from '../description/wording';
 
 /** A table that is too wide first gets a short title, and then names only the worst problem of each partition. */
 export function compactPartitionTable(
   partitions: readonly PartitionOverview[],
-  brokers: readonly BrokerOverview[],
+  description: Description,
   canvas: Canvas,
 ): Iterable<string> {
   const { columns } = canvas;
-  if (columns === undefined) return partitionTable(partitions, brokers, canvas);
+  if (columns === undefined) return partitionTable(partitions, description, canvas);
   const fits = (hasShortTitle: boolean) => {
-    for (const line of partitionTable(partitions, brokers, { ...canvas, columns: undefined }, hasShortTitle))
+    for (const line of partitionTable(partitions, description, { ...canvas, columns: undefined }, hasShortTitle))
       if (displayWidth(line) > columns) return false;
     return true;
   };
-  if (fits(false)) return partitionTable(partitions, brokers, canvas);
-  return partitionTable(partitions, brokers, { ...canvas, isNarrow: !fits(true) }, /* hasShortTitle */ true);
+  if (fits(false)) return partitionTable(partitions, description, canvas);
+  return partitionTable(partitions, description, { ...canvas, isNarrow: !fits(true) }, /* hasShortTitle */ true);
 }
 
 /**
  * Partitions as a table, with the problems of each.
- * @param brokers all brokers, to mark those that do not answer
  * @param hasShortTitle "HW" stands for the high watermark
  */
 export function partitionTable(
   partitions: readonly PartitionOverview[],
-  brokers: readonly BrokerOverview[],
+  description: Description,
   canvas: Canvas,
   hasShortTitle = canvas.isNarrow,
 ): Iterable<string> {
   const { paint, translate, columns, isNarrow } = canvas;
   const hasElr = partitions.some(({ elr }) => elr.length > 0);
   const hasRecords = partitions.some(({ logs }) => logs.length > 0);
-  // A silent broker sends no heartbeats, but its session has not expired yet.
-  const silentIds = new Set(
-    brokers
-      .filter(({ state, answersClients, isUnreachable }) => isUnreachable || (state === 'silent' && !answersClients))
-      .map(({ id }) => id),
-  );
+  const effects = new Map<string, PartitionEffect>();
+  for (const alike of description.partitions.filter(({ effect }) => fails(effect))) {
+    for (const name of partitionNames([alike])) effects.set(name, alike.effect);
+  }
   const head: readonly Phrase[] = [
     ['Partition'],
     ['Leader'],
@@ -65,30 +67,34 @@ export function partitionTable(
         each.isr.join() || '-',
         ...(hasElr ? [each.elr.join() || '-'] : []),
         ...(hasRecords ? [offset(log?.endOffset), offset(log?.highWatermark)] : []),
-        problemsText(each, silentIds, canvas),
+        problemsText(each, effects.get(partitionText(each)), canvas),
       ];
     }
   };
   return tableLines(paint, head.map(translate), rows, columns);
 }
 
-/** Problems of a partition, the worst first. A narrow table shows only the worst one. */
-function problemsText(partition: PartitionOverview, silentIds: ReadonlySet<number>, canvas: Canvas): string {
+/**
+ * Problems of a partition, the worst first. A narrow table shows only the worst one.
+ * @param failure its effect, if requests fail
+ */
+function problemsText(partition: PartitionOverview, failure: PartitionEffect | undefined, canvas: Canvas): string {
   const { paint, translate, isNarrow } = canvas;
   const { offline, underMinIsr, underReplicated, notPreferred, lostRecords, isr, minIsr, replicas, leader } = partition;
-  const isSilent = !offline && leader !== null && silentIds.has(leader);
+  const isSilent = !offline && leader !== null && failure === 'silent-leader';
   // A partition is `offline` if it has no leader or its leader is not alive. `underMinIsr` is then true even for a
   // large ISR, so the ISR's size is checked too.
   const texts: readonly Phrase[] = [
     ...(offline ? [leader === null ? (['offline'] as const) : (['offline: {0} is gone', leader] as const)] : []),
     ...(isSilent ? [['leader {0} does not answer', leader] as const] : []),
+    ...(failure === 'too-large' || failure === 'waiting' ? [effectLabel(failure)] : []),
     ...(underMinIsr && isIsrTooSmall(isr, minIsr) ? [['under min ISR: {0} < {1}', isr.length, minIsr] as const] : []),
     ...(lostRecords > 0 ? [['{0} lost after an acknowledgement', countPhrase(lostRecords, 'record')] as const] : []),
     ...(underReplicated ? [['{0} of {1} in sync', isr.length, replicas.length] as const] : []),
     ...(notPreferred && leader !== null ? [['led by {0}, not {1}', leader, replicas[0]!] as const] : []),
   ];
   if (texts.length === 0) return '-';
-  const isBad = offline || isSilent || underMinIsr || lostRecords > 0;
+  const isBad = offline || failure !== undefined || underMinIsr || lostRecords > 0;
   const mildColour = underReplicated ? paint.warning : paint.faint;
   const colour = isBad ? paint.bad : mildColour;
   return colour((isNarrow ? texts.slice(0, 1) : texts).map(translate).join('; '));

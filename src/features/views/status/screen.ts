@@ -1,4 +1,4 @@
-import { noOmissions, type Omission, type Omissions, omissionOrder } from './omissions';
+import { inFooter, type Omission, type Omissions, omissionOrder } from './omissions';
 
 /** How much of the status is drawn. */
 export interface StatusLayout {
@@ -9,8 +9,8 @@ export interface StatusLayout {
 
 type Fits = (layout: StatusLayout) => boolean;
 
-const bare: Omissions = new Set(omissionOrder);
-const worthMoreThanPartitions = omissionOrder.filter((each) => each !== 'identity' && each !== 'healthyBrokers');
+const bare: Omissions = new Set([...inFooter, ...omissionOrder]);
+const worthMoreThanPartitions = omissionOrder.filter((each) => each !== 'healthyBrokers');
 
 /**
  * The layout with all partitions, and the context that takes no room from them. Undefined if they do not fit.
@@ -18,7 +18,7 @@ const worthMoreThanPartitions = omissionOrder.filter((each) => each !== 'identit
  */
 export function layoutWithAll(partitions: number, freeRows: number, fits: Fits): StatusLayout | undefined {
   if (partitions > freeRows || !fits({ omitted: bare, partitions })) return undefined;
-  const complete = { omitted: noOmissions, partitions };
+  const complete = { omitted: new Set(inFooter), partitions };
   return fits(complete) ? complete : withContext({ omitted: bare, partitions }, omissionOrder, fits);
 }
 

@@ -18,20 +18,22 @@ import { suggestedServer } from '../../common/command/hints/suggestedServer';
 import { type Canvas, terminalCanvas } from '../../common/command/printing/canvas';
 import { inEnglish } from '../../common/command/printing/claimData';
 import type { FormatOption } from '../../common/command/printing/output';
-import { fitsScreen, freeRows } from '../../common/command/printing/scrolling';
+import { fitsScreen, freeRows, heightOf, windowRows } from '../../common/command/printing/scrolling';
 import { clusterEffects } from '../../common/findings/effects';
 import { notableRisks } from '../../common/findings/layoutRisks';
 import { offsetProblems } from '../../common/findings/offsetProblems';
 import type { TopicCounts } from '../../common/findings/partitions';
+import { forecastOf } from '../description/forecast';
+import { descriptionOf } from '../description/headline';
 import { statusLines } from './draw';
 import { lastEvents, toldEvents } from './events';
 import { largeStatusLines } from './largeStatus';
-import { noOmissions } from './omissions';
+import { inFooter, noOmissions } from './omissions';
 import { type ClusterOverview, clusterOverview } from './overview';
 import { withTimerPlan } from './scheduled';
 import { layoutOfList, layoutWithAll, type StatusLayout } from './screen';
 import { selectedEvents } from './selectedEvents';
-import { sizeLimitWarnings } from './sizeLimits';
+import { answerBlocks } from './summary';
 
 /** The maximum number of listed partitions, except with --all, a topic or --format json. */
 const maxListed = 60;
@@ -63,6 +65,7 @@ export async function printStatus(
 ): Promise<void> {
   const canvas = await terminalCanvas(context);
   const { all, problems, format } = options;
+  const forecast = format === 'json' ? undefined : await forecastOf(context);
   context.open().read((view) => {
     const selection = optionalSelection(view, options);
     // Undefined selects all topics except Kafka's internal ones.
@@ -77,6 +80,7 @@ export async function printStatus(
       ...(hasTopic && { hasTopic }),
       ...(!showAll && { maxPartitions: maxListed }),
       onlyProblems: problems === true,
+      byName: format === 'json',
       events: recentEventCount,
       translate,
     });
@@ -85,7 +89,7 @@ export async function printStatus(
     const offsets = offsetProblems(view).filter((each) => !selection || selects(selection, each));
     const effects = clusterEffects(view);
     const risks = notableRisks(view, selection?.matches ?? (() => true));
-    if (format === 'json')
+    if (!forecast)
       // An iterator makes printEnvelope print the partitions one by one. There may be a hundred thousand.
       printEnvelope(context.print, 'status', {
         ...overview,
@@ -97,13 +101,18 @@ export async function printStatus(
         file: context.path,
       });
     else {
+      const description = descriptionOf(
+        view,
+        forecast,
+        hasTopic && selection && { hasTopic, partition: selection.partition?.partition },
+      );
       const facts = {
         onlyProblems: problems === true,
         server: () => suggestedServer(view),
         offsetProblems: offsets,
         effects,
         risks,
-        sizeLimits: sizeLimitWarnings(view, selection?.matches ?? (() => true)),
+        description,
         topics,
         notEnforced: notEnforced.length > 0 ? notEnforcedLines(notEnforced, canvas) : [],
       };
@@ -121,7 +130,8 @@ export async function printStatus(
       // The user who names one topic, or gives --problems, has asked for partitions.
       const wantsList = problems || (selection !== undefined && topics.length === 1) || listedCount <= 1;
       const screen = (): readonly string[] => {
-        if (!Number.isFinite(rows)) return draw({ omitted: noOmissions, partitions: listedCount });
+        if (!Number.isFinite(rows))
+          return draw({ omitted: all ? noOmissions : new Set(inFooter), partitions: listedCount });
         const whole =
           wantsList || listedCount === overview.partitionCount ? layoutWithAll(listedCount, rows, fits) : undefined;
         if (whole) return draw(whole);
@@ -129,7 +139,11 @@ export async function printStatus(
           ? draw(layoutOfList(listedCount, rows, fits))
           : largeStatusLines(overview, facts, canvas, linesFit);
       };
-      for (const line of screen()) context.out(line);
+      const lines = screen();
+      // The first line scrolls away in a window that is too low for the rest, or beside a lab's guide.
+      const repeats = heightOf([...lines, ...hint], canvas.columns) >= windowRows(context);
+      const answer = repeats ? ['', ...answerBlocks(description, overview, canvas)[0]!] : [];
+      for (const line of [...lines, ...answer]) context.out(line);
       hint.forEach(context.err);
     }
   });

@@ -1,8 +1,7 @@
 import { modeNames } from '../../../base/profiles/profiles';
-import { wrapWords } from '../../../base/text/columns';
+import { wrapLine, wrapWords } from '../../../base/text/columns';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
-import { timeText } from '../../../base/text/timeText';
-import type { FaultKind } from '../../../sim/model/faults';
+import { shortTimeText, timeText } from '../../../base/text/timeText';
 import { isZooKeeperFault } from '../../../sim/model/zooKeeperState';
 import { copyTexts } from '../../../sim/story/knowledgeText';
 import { zooKeeperFailureText } from '../../../sim/story/zooKeeperFailure';
@@ -10,27 +9,30 @@ import type { Canvas } from '../../common/command/printing/canvas';
 import type { Effect } from '../../common/findings/effects';
 import { impossibleTopicText, trapText } from '../../common/findings/internalTopics';
 import type { LayoutRisk } from '../../common/findings/layoutRisks';
-import type { PartitionCounts } from '../../common/findings/partitions';
 import { reassignmentTexts } from '../../common/findings/reassignments';
 import { staleLeaderTexts } from '../../common/findings/staleLeaders';
 import { mistakeTexts, remarkTexts, repairLines } from '../../otherClusters/composeAdvice/adviceText';
 import { emptyingText } from '../../otherClusters/composeAdvice/editedContainers';
+import type { ForecastLine } from '../description/forecastText';
+import { forecastLines, forecastTitle } from '../description/forecastText';
+import type { Description } from '../description/headline';
+import { internalLine, toneOf } from '../description/wording';
 import { catchUpTexts } from './catchingUp';
 import { noOmissions, type Omissions } from './omissions';
 import type { ClusterOverview } from './overview';
 import { scheduledTexts } from './scheduled';
-import { areClientsBlocked, notableImpossibleTopics, waitingTexts } from './waiting';
+import { notableImpossibleTopics, waitingTexts } from './waiting';
 
 export interface Warnings {
   readonly effects: readonly Effect[];
   readonly risks: readonly LayoutRisk[];
-  readonly sizeLimits: readonly Phrase[];
+  readonly description: Description;
 }
 
 const maxRisks = 2;
 
 /**
- * The cluster, its clock, its controller and its problems.
+ * The problems that the tables do not show.
  * @param canvas the terminal's colours (`paint`), language and width (`columns`; undefined for no limit)
  */
 export function* summaryLines(
@@ -40,9 +42,8 @@ export function* summaryLines(
   canvas: Canvas,
 ): Iterable<string> {
   const { paint, translate, columns } = canvas;
-  const { effects, risks, sizeLimits } = warnings;
-  yield* headerTexts(overview, canvas, { hasEffects: hasEffects(overview, warnings), omitted });
-  for (const text of sizeLimits) yield paint.bad(translate(text));
+  const { effects, risks, description } = warnings;
+  yield* headerTexts(overview, description, canvas, { omitted });
   for (const { text } of effects) yield paint.bad(translate(text));
   for (const { text } of risks.slice(0, omitted.has('risks') ? 0 : maxRisks))
     yield paint.warning(translate(['Risk: {0}', text]));
@@ -60,34 +61,18 @@ export function* summaryLines(
     yield* columns === undefined ? [text] : wrapWords(text, columns);
 }
 
-/** Whether groups, transactions or all writes to a topic fail. */
-function hasEffects({ internal }: ClusterOverview, { effects, sizeLimits }: Warnings): boolean {
-  const { offline, underMinIsr } = internal.problems;
-  // An unused topic stops no transaction.
-  const stopsCoordinators = effects.some(
-    ({ kind }) => kind === 'no-commits' || (kind === 'no-transactions' && offline + underMinIsr > 0),
-  );
-  return stopsCoordinators || sizeLimits.length > 0;
-}
-
-/** Whether nothing but the leaders and ISRs of the partitions can make a write or a read fail. */
-export function clientsWork(overview: ClusterOverview, warnings: Warnings): boolean {
-  return hasNoOtherTrouble(overview) && !hasEffects(overview, warnings);
-}
-
 interface HeaderOptions {
   /** The overview is of an earlier moment. */
   readonly isPast?: boolean;
-  /** Groups, transactions or all writes to a topic fail. */
-  readonly hasEffects?: boolean;
   readonly omitted?: Omissions;
 }
 
 /** Texts about the whole cluster: release, clock, controller and problems. */
 export function headerTexts(
   overview: ClusterOverview,
+  { internal }: Description,
   { paint, translate }: Pick<Canvas, 'paint' | 'translate'>,
-  { isPast = false, hasEffects = false, omitted = noOmissions }: HeaderOptions,
+  { isPast = false, omitted = noOmissions }: HeaderOptions,
 ): readonly string[] {
   const { kafkaVersion, mode, clusterId, nowMs, clockMode, copy, compose, zooKeeperFailure } = overview;
   const faults = overview.faults.filter((fault) => !isZooKeeperFault(fault));
@@ -95,7 +80,8 @@ export function headerTexts(
   const impossibleTopics = notableImpossibleTopics(overview).filter(
     (topic) => !remarks.some(({ kind, setting }) => kind === 'replication' && setting === topic.setting),
   );
-  const traps = overview.internalTopicTraps ?? [];
+  // The line about Kafka's own topics has counted those that cannot commit.
+  const traps = overview.internalTopicTraps?.filter(({ kind }) => kind === 'grown' || internal.length === 0) ?? [];
   const manualClock = 'Clock: {0}, stands still (kafka-lab clock advance 10s)';
   const presentClock: Phrase = [clockMode === 'live' ? 'Clock: {0}, live' : manualClock, timeText(nowMs)];
   const clock: Phrase = isPast ? ['Clock: {0}, as it was then', timeText(nowMs)] : presentClock;
@@ -107,6 +93,7 @@ export function headerTexts(
   ];
   const isAssumed = copy && (copy.facts.quorum !== 'read' || copy.facts.activeController !== 'read');
   const controller = controllerText(overview, { paint, translate });
+  const [ofInternalTopics, lostInternally] = [internalLine(internal), overview.internal.lostRecords];
   const isControllerWell =
     overview.controller.available && overview.controllers.every(({ process }) => process === 'running');
   return [
@@ -117,7 +104,10 @@ export function headerTexts(
     ...(isControllerWell && omitted.has('healthyController')
       ? []
       : [isAssumed ? translate(['{0} (assumed)', controller]) : controller]),
-    ...countTexts(overview, { paint, translate }, hasEffects, omitted),
+    ...(ofInternalTopics ? [paint[toneOf(internal[0]!.effect)](translate(ofInternalTopics))] : []),
+    ...(lostInternally > 0
+      ? [paint.bad(translate(["Kafka's own topics have lost {0}.", countPhrase(lostInternally, 'record')]))]
+      : []),
     ...waitingTexts(overview).map((text) => paint.bad(translate(text))),
     ...(compose ? mistakeTexts(compose) : []).map((text) => paint.bad(translate(text))),
     ...impossibleTopics.map((topic) => paint.bad(translate(impossibleTopicText(topic)))),
@@ -163,67 +153,31 @@ function controllerText(
   return paint.bad(translate([sentence, title]) + quorum);
 }
 
-/** With these faults, a write can fail or time out although all partitions are healthy. */
-const faultsOfWrites: readonly FaultKind[] = ['cut', 'delay', 'full-disk', 'lose-ack'];
-
-/** False also if the partitions are healthy but clients are blocked, writes can fail, or a copy lacks partitions. */
-function looksHealthy(overview: ClusterOverview): boolean {
-  const { partitionCount, problems, lostRecords } = overview;
-  const hasProblems = lostRecords > 0 || Object.values(problems).some((count) => count > 0);
-  return partitionCount > 0 && !hasProblems && hasNoOtherTrouble(overview);
+/** The first line, and what happens if nobody acts. Each is a block. */
+export function answerBlocks(
+  { headline, forecast, scope }: Description,
+  { nowMs, scheduled }: ClusterOverview,
+  { paint, translate, columns = Infinity }: Canvas,
+): readonly (readonly string[])[] {
+  const lines = forecastLines(forecast, nowMs, scope);
+  const indented = ({ text, tone }: ForecastLine): readonly string[] =>
+    wrapLine(`    ${translate(text)}`, columns).map(paint[tone]);
+  const hasPending = scheduled?.some(({ problem }) => problem === undefined);
+  const title: Phrase = hasPending ? ['{0}, without the pending commands', forecastTitle] : forecastTitle;
+  return [
+    wrapLine(translate(headline.text), columns).map(paint[headline.tone]),
+    lines.length > 0 ? [paint.heading(translate(title)), ...lines.flatMap(indented)] : [],
+  ];
 }
 
-function hasNoOtherTrouble(overview: ClusterOverview): boolean {
-  const { internalTopicTraps, controller, copy, faults } = overview;
-  if (areClientsBlocked(overview) || internalTopicTraps) return false;
-  const mayFailWrites = faults.some(({ kind }) => faultsOfWrites.includes(kind));
-  return controller.available && copy?.facts.topics !== 'missing' && !mayFailWrites;
-}
-
-/** The number of partitions, and their problems. Kafka's own topics appear only if they have problems. */
-function* countTexts(
-  overview: ClusterOverview,
-  { paint, translate }: Pick<Canvas, 'paint' | 'translate'>,
-  hasEffects: boolean,
-  omitted: Omissions,
-): Iterable<string> {
-  const { internal, topicCount, partitionCount } = overview;
-  const topics: Phrase = topicCount === 1 ? ['1 topic'] : ['{0} topics', topicCount];
-  const totals: Phrase = ['{0}, {1}', topics, countPhrase(partitionCount, 'partition')];
-  const problems = problemText(overview, { paint, translate }, omitted);
-  if (partitionCount > 0 && !omitted.has('counts')) {
-    if (problems !== undefined) yield translate(['{0}: {1}', totals, problems]);
-    else
-      yield looksHealthy(overview) && !hasEffects
-        ? paint.good(translate(['{0}: no problems', totals]))
-        : translate(totals);
-  }
-  const internalProblems = problemText(internal, { paint, translate }, omitted);
-  if (internalProblems !== undefined)
-    yield translate([
-      "Kafka's own topics, {0}: {1}",
-      countPhrase(internal.partitionCount, 'partition'),
-      internalProblems,
-    ]);
-}
-
-/** The worst problem comes first. Undefined for none. */
-function problemText(
-  { problems, lostRecords }: PartitionCounts,
-  { paint, translate }: Pick<Canvas, 'paint' | 'translate'>,
-  omitted: Omissions,
-): string | undefined {
-  const { offline, underMinIsr, underReplicated, notPreferred } = problems;
-  const texts = [
-    offline > 0 && paint.bad(translate(['{0} offline', offline])),
-    underMinIsr > 0 && paint.bad(translate(['{0} under min ISR', underMinIsr])),
-    lostRecords > 0 &&
-      paint.bad(
-        translate(['{0} lost after an acknowledgement (kafka-lab ledger)', countPhrase(lostRecords, 'record')]),
-      ),
-    underReplicated > 0 && paint.warning(translate(['{0} under-replicated', underReplicated])),
-  ].filter((text) => text !== false);
-  if (notPreferred > 0 && (texts.length === 0 || !omitted.has('preferredLeaders')))
-    texts.push(paint.warning(translate(['{0} not led by the preferred leader', notPreferred])));
-  return texts.length === 0 ? undefined : texts.join(', ');
+/** The release, the controller and the time, and then the way to more. */
+export function footerLines(overview: ClusterOverview, more: Phrase, { paint, translate }: Canvas): readonly string[] {
+  const { kafkaVersion, mode, controller, nowMs, clockMode } = overview;
+  const time = shortTimeText(nowMs, nowMs);
+  const parts: readonly Phrase[] = [
+    `Kafka ${kafkaVersion} (${modeNames[mode]})`,
+    ...(controller.available ? [['controller {0}', controller.id!] as const] : []),
+    clockMode === 'live' ? time : ['{0} (the clock stands still)', time],
+  ];
+  return [parts.map(translate).join(', '), translate(more)].map((line) => paint.faint(line));
 }

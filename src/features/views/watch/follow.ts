@@ -10,6 +10,7 @@ import { withRecentFolders } from '../../../storage/locations/userFolder';
 import { requireOpenViews } from '../../common/command/arguments/clusterPath';
 import { sleepUntilChange } from '../../common/command/cluster/sleepUntilChange';
 import type { CliContext } from '../../common/command/context';
+import { forecastOf, noChange } from '../description/forecast';
 import type { ClusterOverview } from '../status/overview';
 import { HistoryReplay } from './historyReplay';
 import { headerLines, screenLines, type TextStyle } from './layout';
@@ -35,7 +36,7 @@ export async function follow(context: CliContext, screen: Screen, wakeUp: WakeUp
     do {
       for (const key of screen.takeKeys()) watched.press(key, screen.rows);
       if (watched.options.hasQuit) return;
-      const hasChanged = watched.refresh(screen.rows);
+      const hasChanged = await watched.refresh(screen.rows);
       const size = `${screen.columns} ${screen.rows}`;
       const state = `${size} ${watched.elapsedSeconds}`;
       if (!hasChanged && state === drawnState) continue;
@@ -43,7 +44,7 @@ export async function follow(context: CliContext, screen: Screen, wakeUp: WakeUp
       if (typeof data === 'string') lines = fitToScreen([data, '', style.translate(['q quit'])]);
       else {
         const content = { ...data, overview: advancedBy(data.overview, watched.elapsedSeconds * secondMs) };
-        const onlyClockMoved = !hasChanged && drawnState.startsWith(`${size} `) && !hasExpiringSession(data.overview);
+        const onlyClockMoved = !hasChanged && drawnState.startsWith(`${size} `) && !countsDown(data);
         // If only the clock has moved, format only the header again. That is cheaper than the whole screen.
         const head = onlyClockMoved ? fitToScreen(headerLines(content, style, screen)) : [];
         lines = onlyClockMoved
@@ -69,6 +70,7 @@ class WatchedCluster {
   private fingerprint = '';
   /** The options and the screen's height at the last read. */
   private lastOptions: unknown;
+  private forecast = noChange;
   private rows = 0;
   private lastReadMs = 0;
   private pathCheckedMs = Number.NEGATIVE_INFINITY;
@@ -95,7 +97,7 @@ class WatchedCluster {
    * Reads the cluster again if its file has changed, a timer of the cluster is due, the view options have changed, or
    * the screen has more rows than before. Returns true if it has tried to read the cluster.
    */
-  refresh(rows: number): boolean {
+  async refresh(rows: number): Promise<boolean> {
     const { context, data, options } = this;
     const nowMs = context.wallClock();
     if (nowMs - this.pathCheckedMs >= secondMs) {
@@ -105,14 +107,18 @@ class WatchedCluster {
     const fingerprint = fileFingerprint(this.path);
     const dueInMs = typeof data === 'string' ? undefined : data.dueInMs;
     const isDue = dueInMs !== undefined && nowMs - this.lastReadMs >= dueInMs;
-    if (fingerprint === this.fingerprint && options === this.lastOptions && rows <= this.rows && !isDue) return false;
+    const hasClusterChanged = fingerprint !== this.fingerprint || isDue;
+    if (!hasClusterChanged && options === this.lastOptions && rows <= this.rows) return false;
     this.fingerprint = fingerprint;
     this.rows = rows;
     this.lastReadMs = nowMs;
     try {
       requireOpenViews();
+      if (hasClusterChanged) this.forecast = await forecastOf(context, this.path);
       this.data = context.withCluster(this.path, (session) =>
-        session.read((view) => readScreenData(view, this.past, options, rows, this.translate, this.logs)),
+        session.read((view) =>
+          readScreenData(view, this.past, options, rows, this.translate, this.logs, this.forecast),
+        ),
       );
       // The read has moved through the history (arrow keys). Remember the new position.
       this.options = { ...options, untilOffset: this.data.position?.offset, chapters: 0 };
@@ -126,9 +132,11 @@ class WatchedCluster {
   }
 }
 
-/** Whether a broker's session is about to expire. The screen shows the remaining time. */
-function hasExpiringSession({ brokers }: ClusterOverview): boolean {
-  return brokers.some(({ sessionLeftMs }) => sessionLeftMs !== null);
+/** Whether the screen shows the time that remains until a session expires, or until a partition changes. */
+function countsDown({ overview, description }: ScreenData): boolean {
+  return (
+    description.forecast.changes.length > 0 || overview.brokers.some(({ sessionLeftMs }) => sessionLeftMs !== null)
+  );
 }
 
 /** The same overview `ms` later, if nothing has happened in that time. */

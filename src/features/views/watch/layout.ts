@@ -9,7 +9,7 @@ import { balanceRows, balanceTable, joinedRows, problemRows, problemTable } from
 import { noOmissions, type Omissions } from '../status/omissions';
 import type { ClusterOverview } from '../status/overview';
 import { partitionTable } from '../status/partitionTable';
-import { headerTexts } from '../status/summary';
+import { answerBlocks, headerTexts } from '../status/summary';
 import type { HistoryPosition } from './historyReplay';
 import type { ScreenData } from './screenData';
 import type { ViewOptions } from './viewOptions';
@@ -23,7 +23,7 @@ export interface Size {
 /** Colours and language. */
 export type TextStyle = Pick<Canvas, 'paint' | 'translate'>;
 
-type Content = Pick<ScreenData, 'overview' | 'topicCounts' | 'position' | 'alerts' | 'logLines'>;
+type Content = Pick<ScreenData, 'overview' | 'description' | 'topicCounts' | 'position' | 'alerts' | 'logLines'>;
 
 /** A part of the screen, such as the table of brokers. */
 interface Part {
@@ -64,11 +64,11 @@ export function screenLines(content: Content, options: ViewOptions, style: TextS
   const height = rows - 1 - head.length;
   const canvas = { ...style, columns, isNarrow: columns < narrowColumns };
   const { overview, topicCounts } = content;
-  const list = partitionList(overview, options.scrollOffset, canvas);
+  const list = partitionList(content, options.scrollOffset, canvas);
   const isLarge = list.lines.length > height - 1 - 2 * gap && topicCounts.length > 0 && overview.partitionCount > 1;
   const parts: Parts = {
     brokers: isLarge ? balancePart(content, canvas) : brokerPart(overview, canvas),
-    partitions: isLarge ? problemPart(topicCounts, list, canvas) : list,
+    partitions: isLarge ? problemPart(content, list, canvas) : list,
     groups: tablePart(content.overview.groups, (subset) => groupTable(subset, canvas), canvas),
     events: eventPart(content.overview, canvas),
     logs: logPart(content.logLines, canvas),
@@ -134,20 +134,24 @@ function balancePart({ overview: { brokers }, topicCounts }: Content, canvas: Ca
 
 /** @param scrollOffset the number of partitions above the first visible one. They are not in `overview.partitions` */
 function partitionList(
-  { brokers, partitions, partitionCount }: ClusterOverview,
+  { overview: { partitions, partitionCount }, description }: Content,
   scrollOffset: number,
   canvas: Canvas,
 ): Part {
   if (partitionCount === 0)
     return { lines: [canvas.translate(['No topics yet.'])], minHeight: 1, urgentHeight: 1, shortenTo: () => [] };
   const totalCount = Math.max(0, partitionCount - scrollOffset);
-  const list = tablePart(partitions, (subset) => partitionTable(subset, brokers, canvas), canvas, totalCount);
+  const list = tablePart(partitions, (subset) => partitionTable(subset, description, canvas), canvas, totalCount);
   return { ...list, urgentHeight: list.lines.length };
 }
 
 /** The problems by their kind, and then the worst partitions. */
-function problemPart(topics: Content['topicCounts'], list: Part, canvas: Canvas): Part {
-  const problems = tablePart(problemRows(topics), (subset) => problemTable(subset, topics.length, canvas), canvas);
+function problemPart({ description, topicCounts: topics }: Content, list: Part, canvas: Canvas): Part {
+  const problems = tablePart(
+    problemRows(description, topics),
+    (subset) => problemTable(subset, topics.length, canvas),
+    canvas,
+  );
   const shortenTo = (height: number): readonly string[] => {
     const listHeight = height - problems.lines.length;
     if (listHeight < 0) return problems.shortenTo(height);
@@ -251,17 +255,17 @@ function partHeights(parts: Parts, height: number, gap: number): Readonly<Record
 }
 
 /**
- * The header: texts about the whole cluster, several on a line if they fit. It may use a third of the screen, or a
- * quarter of a crowded one, and at least two lines. Excess lines are cut from its top.
+ * The header: the answer, the forecast, and texts about the whole cluster, several on a line if they fit. It may use a
+ * third of the screen, or a quarter of a crowded one. The texts get at least two lines, and lose their first ones.
  * `position` is set only while the screen shows the past.
  */
 export function headerLines(
-  { overview, position, alerts }: Content,
+  { overview, description, position, alerts }: Content,
   style: TextStyle,
   { columns, rows }: Size,
 ): readonly string[] {
   const isCrowded = overview.partitionCount + overview.brokers.length + contextRows > rows;
-  const omitted: Omissions = isCrowded ? new Set(['identity', 'preferredLeaders']) : noOmissions;
+  const omitted: Omissions = isCrowded ? new Set(['identity']) : noOmissions;
   const lines: string[] = [];
   const separator = '   ';
   // A screen with few rows shows only the alerts that fire.
@@ -269,13 +273,20 @@ export function headerLines(
     if (isFiring) return [style.paint.bad(style.translate(['ALERT {0} {1}', name, value]))];
     return rows >= tallRows ? [style.paint.faint(`${name} ${value}`)] : [];
   });
-  for (const text of [...headerTexts(overview, style, { isPast: position !== undefined, omitted }), ...alertTexts]) {
+  for (const text of [
+    ...headerTexts(overview, description, style, { isPast: position !== undefined, omitted }),
+    ...alertTexts,
+  ]) {
     const last = lines.at(-1);
     if (last !== undefined && displayWidth(last) + displayWidth(text) + separator.length <= columns)
       lines[lines.length - 1] = `${last}${separator}${text}`;
     else lines.push(...wrapWords(text, columns));
   }
-  return lines.slice(-Math.max(2, Math.floor(rows / (isCrowded ? 4 : 3))));
+  const [answer = [], forecast = []] = answerBlocks(description, overview, { ...style, columns });
+  const room = Math.floor(rows / (isCrowded ? 4 : 3));
+  // A low window keeps the first line of the forecast, below its title.
+  const head = [...answer, ...forecast.slice(0, Math.max(2, room - answer.length))];
+  return [...head, ...lines.slice(-Math.max(2, room - head.length))];
 }
 
 function footerLine(

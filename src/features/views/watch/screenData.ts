@@ -4,6 +4,11 @@ import { isInternalTopic } from '../../../sim/model/topicNames';
 import type { LogTail, TailLine } from '../../../sim/nodeLogs/logTail';
 import { dueEvents } from '../../../sim/timers/dueEvents';
 import type { TopicCounts } from '../../common/findings/partitions';
+import type { Scope } from '../description/description';
+import { usersTopics } from '../description/description';
+import { noChange } from '../description/forecast';
+import type { Description } from '../description/headline';
+import { descriptionOf } from '../description/headline';
 import { type Alert, alertsOf } from '../status/alerts';
 import { lastEvents, toldEvents } from '../status/events';
 import { type ClusterOverview, clusterOverview } from '../status/overview';
@@ -14,6 +19,7 @@ import type { ScreenInfo, ViewOptions } from './viewOptions';
 /** The cluster as the screen shows it: now, or at an earlier moment. */
 export interface ScreenData extends Pick<ScreenInfo, 'topics' | 'lastOffset'> {
   readonly overview: ClusterOverview;
+  readonly description: Description;
   /** The selected topics. Empty if the user has asked for partitions. */
   readonly topicCounts: readonly TopicCounts[];
   readonly alerts: readonly Alert[];
@@ -32,6 +38,7 @@ export interface ScreenData extends Pick<ScreenInfo, 'topics' | 'lastOffset'> {
  * Reads the data that the screen of `kafka-lab watch` shows.
  * @param rows the height of the screen, which limits the number of partitions and events that are read
  * @param translate translates the texts of events
+ * @param forecast that of the present. The past has none
  */
 export function readScreenData(
   view: StoredCluster,
@@ -40,15 +47,17 @@ export function readScreenData(
   rows: number,
   translate: Translator = english,
   nodeLogTail?: LogTail,
+  forecast = noChange,
 ): ScreenData {
   const { topic: topicFilter, byName, scrollOffset, untilOffset, chapters } = options;
   // The user has paused at the history offset `untilOffset`, or wants to move through the history by `chapters`.
   const position = untilOffset === undefined && chapters === 0 ? undefined : moveInHistory(view, untilOffset, chapters);
   const shownView = position ? replay.at(view, position.offset) : view;
+  const scope: Scope = topicFilter === '' ? usersTopics : { hasTopic: (name) => name.includes(topicFilter) };
   const topics: TopicCounts[] = [];
   const overview = clusterOverview(shownView, {
     noteTopic: (each) => topics.push(each),
-    ...(topicFilter !== '' && { hasTopic: (name: string) => name.includes(topicFilter) }),
+    ...scope,
     byName, // Sorts by name instead of the worst partitions first.
     maxPartitions: scrollOffset + rows,
   });
@@ -61,6 +70,7 @@ export function readScreenData(
         withTimerPlan(view, event, translate),
       ),
     },
+    description: descriptionOf(shownView, position ? noChange : forecast, scope),
     // The user who selects a topic, sorts or scrolls has asked for partitions.
     topicCounts: (topicFilter !== '' && topics.length === 1) || byName || scrollOffset > 0 ? [] : topics,
     alerts: alertsOf(shownView),

@@ -1,12 +1,10 @@
 import type { Phrase } from '../../../../base/text/phrase';
-import { projectOf } from '../../../../sim/model/containers';
 import { hasStaleMetadata, roundTripMs } from '../../../../sim/model/linkedNodes';
 import { isBroker } from '../../../../sim/model/liveness';
 import type { ClusterView } from '../../../../sim/model/turn';
 import { clientPhrases, Reachability } from '../../../../sim/story/reachability';
 import { clientPlace } from '../../../../storage/sessions/clientPlace';
-import { requestTimeoutMs } from '../../../common/findings/brokers';
-import { adviceForMistakes } from '../repairs/composeFile';
+import { whyRequestsTimeOut } from '../../../views/description/reach';
 
 /** Warnings about slow links to a partition's leader, and about replicas that get no metadata from the controller. */
 export function* linkWarnings(view: ClusterView, leaderId: number, replicas: readonly number[]): Iterable<Phrase> {
@@ -35,11 +33,6 @@ export function unreachableLeader(view: ClusterView, leaderId: number, replicas:
   });
 }
 
-function whyRequestsTimeOut(view: ClusterView, id: number): Phrase | undefined {
-  const isTooSlow = roundTripMs(view, 'clients', id) > requestTimeoutMs;
-  return isTooSlow ? ['the link is so slow that requests time out'] : undefined;
-}
-
 /** A sentence for each running broker among `nodes` whose answers come too late for clients. */
 export function slowBrokerNotes(view: ClusterView, nodes = view.nodes()): readonly Phrase[] {
   const notes: Phrase[] = [];
@@ -48,28 +41,4 @@ export function slowBrokerNotes(view: ClusterView, nodes = view.nodes()): readon
     if (reason) notes.push(['{0} cannot reach broker {1}: {2}.', clientPhrases[clientPlace()], node.id, reason]);
   }
   return notes;
-}
-
-/** Why a broker does not answer this user's clients, or the broker `fromId`. Empty if it does. */
-export function unreachableBroker(view: ClusterView, id: number, fromId?: number): readonly Phrase[] {
-  const [broker, from] = [view.node(id)!, fromId === undefined ? undefined : view.node(fromId)];
-  const reachability = new Reachability(view);
-  const reason = reachability.whyUnreachable(from ?? clientPlace(), broker);
-  // A compose file may be written only for clients in containers.
-  if (
-    !reason ||
-    (!from && projectOf(view) && !reachability.whyUnreachable('inside', broker) && !hasAddressMistake(view))
-  )
-    return [];
-  return [
-    ['{0} cannot reach broker {1}: {2}.', from ? ['Broker {0}', from.id] : clientPhrases[clientPlace()], id, reason],
-  ];
-}
-
-const hasAddressMistake = (view: ClusterView) =>
-  adviceForMistakes(view)?.mistakes.some(({ kind }) => kind === 'address');
-
-/** Whether the user's clients reach this broker, and get its answers in time. */
-export function answersClients(view: ClusterView, id: number): boolean {
-  return unreachableBroker(view, id).length === 0 && whyRequestsTimeOut(view, id) === undefined;
 }

@@ -6,13 +6,15 @@ import { isPartOfCopying } from '../../../../sim/model/knowledge';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { explainCommand } from '../../../common/command/hints/suggestedCommand';
 import { inEnglish } from '../../../common/command/printing/claimData';
+import { forecastOf, noChange } from '../../../views/description/forecast';
+import { descriptionOf } from '../../../views/description/headline';
+import { adviceForMistakes } from '../../../views/description/reach';
 import { type Answer, printAnswer } from '../answerPage';
-import { diagnose } from '../diagnosis/diagnosis';
-import { namesController } from '../diagnosis/requestPath';
+import { diagnose, lacksController } from '../diagnosis/diagnosis';
 import { usablePartitions } from '../diagnosis/symptoms';
 import type { ExplainOptions } from '../options';
 import { ExplainPrinter } from '../printer';
-import { adviceForMistakes, printAdvice } from '../repairs/composeFile';
+import { printAdvice } from '../repairs/composeFile';
 import { priceOfEdits } from '../repairs/editPrice';
 import { clusterLosses, clusterNotes } from './clusterNotes';
 import { clusterSymptoms, worstAmong, worstFirst } from './clusterSymptoms';
@@ -33,6 +35,7 @@ export async function explainCluster(context: CliContext, { format, lang, all }:
   const { symptoms, otherCauses } = context
     .open()
     .read((view) => clusterSymptoms(view, format === 'json' && !all ? maxGroups : maxGroupsOfAll));
+  const forecast = format === 'json' ? noChange : await forecastOf(context);
   const worstOf = isShort ? worstAmong(() => true) : undefined;
   const diagnoses = (await diagnose(context, () => symptoms, { format, worstOf })).toSorted(worstFirst);
   const displaced = await displacedLeaders(context, () => true, !isShort || diagnoses.length === 0);
@@ -57,23 +60,21 @@ export async function explainCluster(context: CliContext, { format, lang, all }:
       });
       return;
     }
-    // A partition's symptom has a row among the troubles.
+    // A partition's symptom has a row among the troubles, or is in the line about Kafka's own topics.
     const undiagnosed = symptoms
       .filter(
-        ({ kind, subject, troubles }) =>
-          !troubles && !diagnoses.some((each) => each.kind === kind && each.subject === subject),
+        ({ kind, subject, partition }) =>
+          (!partition || kind === 'deletion') &&
+          !diagnoses.some((each) => each.kind === kind && each.subject === subject),
       )
-      .filter(({ kind }) => kind !== 'no-controller' || !diagnoses.some(({ because }) => namesController(because)))
+      .filter(({ kind }) => kind !== 'no-controller' || !lacksController(diagnoses))
       .map(({ factsIn, subject }): Phrase => {
         const fact = factsIn(view)[0]!;
         return subject ? ['{0} See: {1}', fact, explainCommand(subject)] : fact;
       });
     const answer: Answer = {
       diagnoses,
-      calm: [
-        notes.length > 0 ? 'Every partition has a leader and a full ISR.' : 'kafka-lab finds nothing that fails now.',
-      ],
-      troubles: [...symptoms, ...otherCauses].flatMap(({ troubles = [] }) => troubles),
+      description: descriptionOf(view, forecast),
       notes: [...undiagnosed, ...notes],
       partitions: usablePartitions(view),
       losses: clusterLosses(view),

@@ -4,7 +4,7 @@ import { hasActiveLeader } from '../../../../sim/log/replication';
 import type { Partition } from '../../../../sim/model/cluster';
 import { findPartition } from '../../../../sim/model/findPartition';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
-import { offsetsTopic, transactionsTopic } from '../../../../sim/model/topicNames';
+import { isInternalTopic, offsetsTopic, transactionsTopic } from '../../../../sim/model/topicNames';
 import { offsetProblems } from '../../../common/findings/offsetProblems';
 import { causeGroups } from '../diagnosis/causeGroups';
 import type { Diagnosis, WorstOf } from '../diagnosis/diagnosis';
@@ -67,16 +67,23 @@ export function clusterSymptoms(view: StoredCluster, maxGroups: number): Cluster
 
 const isHarmlessSoFar = ({ kind }: Pick<Symptom, 'kind'>): boolean => kind === 'waiting-move' || kind === 'small-isr';
 
+/** A symptom of Kafka's own topics, whether they exist or not. */
+function isInternal({ kind, subject }: Pick<Symptom, 'kind' | 'subject'>): boolean {
+  return kind === 'no-internal-topic' || isInternalTopic(parsePartitionName(subject)?.topic ?? '');
+}
+
 /** Whether the next election loses acknowledged records of the symptom's partition. */
 const awaitsLoss = ({ next }: Diagnosis): boolean => Boolean(next) && next!.acknowledgedCount > 0;
 
 /**
- * A coming loss is first, because it cannot wait. An outage comes before a risk, and one that lasts before one that
- * ends by itself. A missing controller is among the obstacles of an outage. No fix brings an offset back.
+ * A coming loss is first, because it cannot wait. The user's topics come before Kafka's own, an outage before a risk,
+ * and one that lasts before one that ends by itself.
+ * A missing controller is among the obstacles of an outage. No fix brings an offset back.
  */
 export const worstFirst = byRules<Diagnosis>(
   (diagnosis) => !awaitsLoss(diagnosis),
   ({ kind }) => kind === 'group-offset',
+  isInternal,
   isHarmlessSoFar,
   ({ kind }) => kind === 'no-controller',
   ({ endsAtMs }) => Boolean(endsAtMs),
@@ -93,13 +100,18 @@ export function worstAmong(isInScope: (partition: Partition) => boolean): WorstO
     const isOnlyChoice =
       symptoms.length === 1 && leaderless.every((each) => partitionText(each) === symptoms[0]!.subject);
     const atRisk = startRisks(view, isOnlyChoice ? [] : leaderless).map(({ partition }) => partition);
-    const [loss] = partitionSymptom(view, [...losing.filter(isInScope), ...atRisk], ['no-leader']);
+    const [loss] = partitionSymptom(
+      view,
+      [...losing.filter(isInScope).sort(byRules(({ topic }) => isInternalTopic(topic))), ...atRisk],
+      ['no-leader'],
+    );
     if (loss) return symptoms.find(({ subject, kind }) => subject === loss.subject && kind === loss.kind) ?? loss;
     const lasts = ({ subject, kind }: Symptom): boolean =>
       waiting?.remaining.some((each) => each.partition === subject && each.kind === kind) ?? true;
     return symptoms.toSorted(
       byRules<Symptom>(
         ({ kind }) => kind === 'group-offset',
+        isInternal,
         isHarmlessSoFar,
         ({ kind }) => kind === 'no-controller',
         (symptom) => !lasts(symptom) && symptom.troubles !== undefined,

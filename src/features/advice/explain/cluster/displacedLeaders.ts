@@ -1,5 +1,4 @@
 import { partitionText } from '../../../../base/protocol/topicPartition';
-import { durationPhrase } from '../../../../base/text/durations';
 import { countPhrase, type Phrase, somePartitions } from '../../../../base/text/phrase';
 import { hasActiveLeader } from '../../../../sim/log/replication';
 import type { Partition } from '../../../../sim/model/cluster';
@@ -12,6 +11,8 @@ import { allowsTrials } from '../../../common/command/cluster/trialLimit';
 import { waitOnCopy } from '../../../common/command/cluster/waitOnCopy';
 import type { CliContext } from '../../../common/command/context';
 import { nameList } from '../../../common/findings/effects';
+import { timed } from '../../../views/description/forecastText';
+import { printForecast } from '../diagnosis/diagnosisPage';
 import { commandLines } from '../diagnosis/fixBlocks';
 import { type Horizon, horizonOf, horizonText } from '../diagnosis/horizon';
 import { withTrials } from '../diagnosis/trials';
@@ -138,13 +139,14 @@ export function printDisplacedLeaders(
   { partitions, notInSync, text: rule, endsAtMs, lasting = [], lookedUntilMs, election }: DisplacedLeaders,
   nowMs: number,
 ): void {
+  if (endsAtMs)
+    printForecast(printer, [{ text: timed(endsAtMs, nowMs, ['the preferred leader leads again.']), tone: 'good' }]);
   printer.beginBlock(['Why']);
   if (notInSync.length > 0)
     printer.printText(['It must first return to the ISR of {0}.', nameList(notInSync)], blockIndent);
   printer.printText(rule, blockIndent);
   printer.beginBlock();
-  if (endsAtMs) printer.beginBlock(['Without a fix: it leads again in {0}', durationPhrase(endsAtMs - nowMs)]);
-  else if (lasting.length > 0)
+  if (!endsAtMs && lasting.length > 0)
     printer.printText(['In a dry run, waiting has not made it the leader of {0}.', nameList(lasting)]);
   if (lookedUntilMs) printer.printText(horizonText(lookedUntilMs));
   printer.beginBlock();

@@ -11,9 +11,12 @@ import { userLanguage } from '../../../common/command/language';
 import { inEnglish } from '../../../common/command/printing/claimData';
 import { coordinatorEffects, metadataOutage, nameList } from '../../../common/findings/effects';
 import { type LayoutRisk, layoutRisks } from '../../../common/findings/layoutRisks';
+import { forecastOf, noChange } from '../../../views/description/forecast';
+import { unreachableBroker } from '../../../views/description/reach';
 import { diagnose } from '../diagnosis/diagnosis';
 import { pendingNotes } from '../diagnosis/pendingNotes';
-import { partitionSymptom, partitionSymptomKinds } from '../diagnosis/symptoms';
+import type { Symptom } from '../diagnosis/symptoms';
+import { comingSymptom, partitionSymptom, partitionSymptomKinds } from '../diagnosis/symptoms';
 import { rankOf, troubleOf } from '../diagnosis/troubles';
 import { ExampleCluster } from '../glossary/exampleCluster';
 import { settingSummary } from '../glossary/settings';
@@ -21,7 +24,7 @@ import type { ExplainOptions } from '../options';
 import { idleWatermarkNotes, lossNotes, openTransactionNotes } from '../partition/partitionNotes';
 import { retentionOf } from '../partition/retention';
 import { ExplainPrinter } from '../printer';
-import { unreachableBroker, unreachableLeader } from './broker';
+import { unreachableLeader } from './broker';
 import { worstAmong } from './clusterSymptoms';
 import { displacedLeaders } from './displacedLeaders';
 import { automaticCreation, deletionText } from './topicOrigin';
@@ -36,7 +39,13 @@ export async function explainTopic(
   const printer = await ExplainPrinter.open(context, lang);
   const isShort = format !== 'json' && !all;
   const isOfTopic = ({ topic }: Partition): boolean => topic === name;
-  const diagnoses = await diagnose(context, (view) => partitionSymptom(view, view.partitions(view.topic(name)!)), {
+  const forecast = format === 'json' ? noChange : await forecastOf(context);
+  const symptomsIn = (view: StoredCluster): readonly Symptom[] => {
+    const partitions = view.partitions(view.topic(name)!);
+    const symptoms = partitionSymptom(view, partitions);
+    return symptoms.length > 0 ? symptoms : comingSymptom(view, forecast, partitions);
+  };
+  const diagnoses = await diagnose(context, symptomsIn, {
     format,
     worstOf: format === 'json' ? undefined : worstAmong(isOfTopic),
   });
@@ -53,7 +62,7 @@ export async function explainTopic(
       ...(displaced && { displacedLeaders: displaced }),
     };
     if (format === 'json') printEnvelope(context.print, 'explain', inEnglish(answer));
-    else printTopic(printer, view, answer, all);
+    else printTopic(printer, view, answer, forecast, all);
   });
 }
 

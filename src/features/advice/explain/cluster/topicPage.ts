@@ -4,10 +4,11 @@ import { isInternalTopic } from '../../../../sim/model/topicNames';
 import { explainCommand, suggested } from '../../../common/command/hints/suggestedCommand';
 import { type Effect, nameList, stopsDecisions } from '../../../common/findings/effects';
 import type { LayoutRisk } from '../../../common/findings/layoutRisks';
+import type { Forecast } from '../../../views/description/forecast';
+import { descriptionOf } from '../../../views/description/headline';
 import { type Answer, printAnswer } from '../answerPage';
 import type { Diagnosis } from '../diagnosis/diagnosis';
-import { namesController } from '../diagnosis/requestPath';
-import { asTrouble, troubledPartitions } from '../diagnosis/troubles';
+import { lacksController } from '../diagnosis/diagnosis';
 import { lossNotes } from '../partition/partitionNotes';
 import type { ExplainPrinter } from '../printer';
 import type { DisplacedLeaders } from './displacedLeaders';
@@ -43,11 +44,17 @@ export interface TopicAnswer {
 }
 
 /** @param isWhole the settings, the replicas and the retention follow the answer */
-export function printTopic(printer: ExplainPrinter, view: StoredCluster, answer: TopicAnswer, isWhole: boolean): void {
+export function printTopic(
+  printer: ExplainPrinter,
+  view: StoredCluster,
+  answer: TopicAnswer,
+  forecast: Forecast,
+  isWhole: boolean,
+): void {
   const { topic, diagnoses, effects, risks, records } = answer;
   const partitions = view.partitions(view.topic(topic)!);
   const notable = isWhole ? [] : records.filter(({ isNotable }) => isNotable).slice(0, 1);
-  const isNamed = diagnoses.some(({ because }) => namesController(because));
+  const isNamed = lacksController(diagnoses);
   const notes: readonly Phrase[] = [
     ...effects.filter(({ kind }) => !isNamed || !stopsDecisions(kind)).map(({ text }) => text),
     ...answer.notes,
@@ -57,11 +64,10 @@ export function printTopic(printer: ExplainPrinter, view: StoredCluster, answer:
   const own = answer.settings.map(({ name, value }) => `${name}=${value}`);
   const page: Answer = {
     diagnoses,
-    calm: ['Every partition of {0} has a leader and a full ISR.', topic],
+    description: descriptionOf(view, forecast, { hasTopic: (name) => name === topic }),
     calmFacts: [sizeText(answer), ...(own.length > 0 ? [nameList(own)] : [])],
     calmPartition: partitions.length === 1 ? partitions[0] : undefined,
     partitions,
-    troubles: troubledPartitions(view, [view.topic(topic)!]).map(asTrouble),
     notes,
     losses: lossNotes(view, partitions),
     displaced: answer.displacedLeaders,

@@ -1,10 +1,11 @@
 import { byRules } from '../../../../base/orderedRules';
 import { groupBy } from '../../../../base/protocol/perTopic';
-import { effectiveMinIsr } from '../../../../sim/log/replication';
+import { partitionText } from '../../../../base/protocol/topicPartition';
 import type { Partition } from '../../../../sim/model/cluster';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
-import { isInternalTopic } from '../../../../sim/model/topicNames';
-import { unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
+import { isInternalTopic, offsetsTopic } from '../../../../sim/model/topicNames';
+import { storedGroups } from '../../../common/findings/groups';
+import { hasFewReplicas, unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
 import { nodeObstacle } from '../../../common/obstacles/nodeObstacles';
 import type { Obstacle } from '../../../common/obstacles/obstacle';
 import { absenceOf, fetchObstacle } from '../../../common/obstacles/replicaObstacles';
@@ -36,6 +37,7 @@ interface Suffering extends TroubledPartition {
  */
 export function causeGroups(view: StoredCluster): readonly CauseGroup[] {
   const reasonsOf = reasonReader(view);
+  const usedNames = new Set(storedGroups(view).map(({ partition }) => partitionText(partition)));
   const all = troubledPartitions(view)
     .map((each): Suffering => ({ ...each, reasons: reasonsOf(each) }))
     .sort(
@@ -43,6 +45,7 @@ export function causeGroups(view: StoredCluster): readonly CauseGroup[] {
         ({ partition }) => isInternalTopic(partition.topic),
         ({ kind }) => rankOf(kind),
         ({ reasons }) => -reasons.length,
+        ({ partition }) => partition.topic === offsetsTopic && !usedNames.has(partitionText(partition)),
         // After a crash that the cluster has not noticed, such a partition gets no new leader. It needs the fix.
         ({ partition, kind }) => !(kind === 'no-leader' && partition.isr.length <= 1),
       ),
@@ -68,7 +71,7 @@ function reasonReader(view: StoredCluster): (troubled: TroubledPartition) => rea
     reasonOf(ofNode(id) ?? fetchObstacle(view, partition, id)) ?? `joining ${id}`;
 
   return ({ partition, kind, isReachable }) => {
-    const { leader, replicas } = partition;
+    const { leader } = partition;
     const awaited = awaitedBrokers(view, partition, kind);
     const reasons: string[] = [];
     if (kind === 'no-leader') {
@@ -76,7 +79,7 @@ function reasonReader(view: StoredCluster): (troubled: TroubledPartition) => rea
         reasons.push(reasonOf(ofNode(id) ?? absenceOf(view, partition, id)) ?? `unelected ${id}`);
     } else {
       reasons.push(...awaited.map((id) => ofReplica(partition, id)));
-      if (replicas.length < effectiveMinIsr(view, partition)) reasons.push('few-replicas');
+      if (hasFewReplicas(view, partition)) reasons.push('few-replicas');
       if (unmeetableSizeLimit(view, partition) !== undefined) reasons.push('size-limit');
       if (!isReachable) reasons.push(`unreachable-leader ${leader}`);
     }

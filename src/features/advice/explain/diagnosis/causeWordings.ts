@@ -4,6 +4,7 @@ import { isByCommand } from '../../../../sim/model/causes';
 import { isPartOfCopying, knowledgeOf } from '../../../../sim/model/knowledge';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { commandOrReason } from '../../../../sim/story/causeText';
+import { processWord } from '../../../common/command/cluster/replicaState';
 import { nodeName } from '../../../common/obstacles/nodeObstacles';
 import { type Obstacle, type Wordings, worded } from '../../../common/obstacles/obstacle';
 import { failedStarts, startCause } from './failedStarts';
@@ -26,18 +27,23 @@ export function datedCauseText(view: StoredCluster, obstacle: Obstacle): Phrase 
   const node = kind === 'not-running' || kind === 'frozen' ? view.node(nodes[0]!) : undefined;
   if (!node || knowledgeOf(view) || failedStartCause(view, obstacle)) return causeText(view, obstacle);
   const [name, time] = [nodeName(view, node.id), shortTimeText(node.processSinceMs, view.nowMs)];
-  if (node.process === 'killed') return ['{0} crashed at {1}', name, time];
-  return [kind === 'frozen' ? '{0} has been frozen since {1}' : '{0} has been stopped since {1}', name, time];
+  if (node.process === 'killed')
+    return [
+      processWord(view, node) === 'exited' ? '{0} exited with an error at {1}' : '{0} crashed at {1}',
+      name,
+      time,
+    ];
+  return [kind === 'frozen' ? '{0} has been paused since {1}' : '{0} has been stopped since {1}', name, time];
 }
 
-export function failedStartCause(view: StoredCluster, { nodes: [id] }: Obstacle): Phrase | undefined {
+export function failedStartCause(view: StoredCluster, { nodes: [id] }: Pick<Obstacle, 'nodes'>): Phrase | undefined {
   const failure = failedStarts(view).findLast(({ nodeId }) => nodeId === id);
   if (!failure) return undefined;
   return ['{0} could not start: {2} (kafka-lab log {1})', nodeName(view, id!), id!, startCause(view, failure)];
 }
 
 function stateWithCommand(view: StoredCluster, { kind, nodes: [id] }: Obstacle): Phrase {
-  const state: Phrase = [kind === 'frozen' ? '{0} is frozen' : '{0} is not running', nodeName(view, id!)];
+  const state: Phrase = [kind === 'frozen' ? '{0} is paused' : '{0} is not running', nodeName(view, id!)];
   const cause = view.events.lastOfNode(id!)?.cause;
   const isTyped = cause && isByCommand(cause) && !isPartOfCopying(cause);
   return isTyped ? ['{0} ({1})', state, commandOrReason(cause)] : state;

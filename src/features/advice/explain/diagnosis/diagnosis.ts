@@ -10,9 +10,12 @@ import type { Repair } from '../repairs/repair';
 import { leaderRepairs, waitForLeader } from '../repairs/solutions';
 import { fasterRepairs, testedRepairs } from '../repairs/testedRepairs';
 import type { Horizon } from './horizon';
+import type { Clause } from './requestPath';
+import { isAboutController } from './requestPath';
 import type { Suspect } from './suspects';
 import { caseOf, type SymptomCase } from './symptomCase';
 import type { Symptom } from './symptoms';
+import { namedPartitions } from './symptoms';
 import { SymptomTrials } from './symptomTrials';
 import { type RunTrial, withTrials } from './trials';
 
@@ -40,6 +43,18 @@ export interface Diagnosis extends Pick<Symptom, 'kind' | 'subject' | 'troubles'
   readonly next?: NextLeader | null;
   /** Every page shows them in this order: the one that keeps most records comes first. */
   readonly repairs: readonly Repair[];
+  /** What only a page needs. Missing in JSON. */
+  readonly page?: {
+    /** The same as `because`, with their kinds. */
+    readonly clauses: readonly Clause[];
+    /** The faulty conditions that are not in the way. A fix may end them too. */
+    readonly bystanders: readonly Suspect[];
+  };
+}
+
+/** Whether one of these diagnoses says that no controller can decide. */
+export function lacksController(diagnoses: readonly Diagnosis[]): boolean {
+  return diagnoses.some(({ page }) => page?.clauses.some(isAboutController));
 }
 
 export interface DiagnosisOptions extends FormatOption {
@@ -68,7 +83,9 @@ export async function diagnose(
         ),
       );
   if (symptoms.length === 0) return [];
-  if (!canTry) return casesAfter(undefined).map(withoutTrials);
+  const pageOf = ({ clauses, suspects, causes }: SymptomCase): Pick<Diagnosis, 'page'> =>
+    format === 'json' ? {} : { page: { clauses, bystanders: suspects.filter((each) => !causes.includes(each)) } };
+  if (!canTry) return casesAfter(undefined).map((each) => ({ ...withoutTrials(each), ...pageOf(each) }));
   const condition = context.open().read(conditionOf);
   return withTrials(context, async (runTrial) => {
     const baseline = new Baseline(runTrial, condition);
@@ -77,7 +94,12 @@ export async function diagnose(
     for (const each of casesAfter(waited && baseline.outcomeOfWaiting(waited))) {
       const found = await byTrials(runTrial, each, baseline);
       const { repairs, ...next } = await nextLeaders(runTrial, each, baseline);
-      diagnoses.push({ ...found, ...next, repairs: [...found.repairs, ...repairs].sort(mostRecordsFirst) });
+      diagnoses.push({
+        ...found,
+        ...next,
+        ...pageOf(each),
+        repairs: [...found.repairs, ...repairs].sort(mostRecordsFirst),
+      });
     }
     return diagnoses;
   });
@@ -94,17 +116,21 @@ const mostRecordsFirst = byRules<Repair>(
 
 async function nextLeaders(
   runTrial: RunTrial,
-  { symptom: { partition }, solutions }: SymptomCase,
+  { symptom, solutions }: SymptomCase,
   baseline: Baseline,
 ): Promise<Pick<Diagnosis, 'next' | 'repairs'>> {
+  const { partition } = symptom;
   if (!partition || !solutions) return { repairs: [] };
   const mayCome = !(await baseline.afterWaiting())?.isStill;
   const next = (mayCome && (await runTrial([], (copy) => waitForLeader(copy, partition, solutions.records)))) || null;
-  return { next, repairs: await leaderRepairs(runTrial, partition, solutions, next, baseline) };
+  return {
+    next,
+    repairs: await leaderRepairs(runTrial, partition, solutions, next, baseline, namedPartitions(symptom)),
+  };
 }
 
 function withoutTrials(known: SymptomCase): Diagnosis {
-  const { symptom, sentences, because, causes, hasUnknownCause, notes, lastsBecause, nowMs } = known;
+  const { symptom, sentences, clauses, causes, hasUnknownCause, notes, lastsBecause, nowMs } = known;
   const { kind, subject, troubles } = symptom;
   return {
     kind,
@@ -112,7 +138,7 @@ function withoutTrials(known: SymptomCase): Diagnosis {
     sentences,
     ...(troubles && { troubles }),
     nowMs,
-    because,
+    because: clauses.map(({ text }) => text),
     ...(hasUnknownCause && { hasUnknownCause }),
     causes: causes.map(({ kind, nodes, text }) => ({ kind, nodes, text })),
     ...(notes.length > 0 && { notes }),

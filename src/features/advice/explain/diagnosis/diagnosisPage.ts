@@ -1,6 +1,8 @@
+import { byRules } from '../../../../base/orderedRules';
 import { groupBy } from '../../../../base/protocol/perTopic';
-import { durationPhrase } from '../../../../base/text/durations';
-import { english, joinPhrases, type Message, type Phrase } from '../../../../base/text/phrase';
+import { joinPhrases, type Phrase, phraseKey } from '../../../../base/text/phrase';
+import type { ForecastLine } from '../../../views/description/forecastText';
+import { forecastTitle, timed } from '../../../views/description/forecastText';
 import { lossText } from '../partition/newLeader';
 import type { ExplainPrinter } from '../printer';
 import { blockIndent } from '../printer';
@@ -20,58 +22,63 @@ export function printHeadline(printer: ExplainPrinter, { kind, sentences }: Diag
   }
 }
 
-/** Prints the obstacles, what happens without a command, and the fixes. */
+/** Prints what happens without a command, the obstacles, and the fixes. */
 export function printDiagnosis(printer: ExplainPrinter, diagnosis: Diagnosis, detail: DiagnosisDetail): void {
-  const { because, lastsBecause = [], notes = [], troubles = [] } = diagnosis;
-  if (because.length + lastsBecause.length > 0) printer.beginBlock(['Why']);
+  const { because, lastsBecause = [], notes = [], troubles = [], subject } = diagnosis;
+  printForecast(printer, [...forecastOfDiagnosis(diagnosis, detail)]);
+  if (because.length + lastsBecause.length > 0)
+    printer.beginBlock(detail.namesSubject ? ['Why, in {0}', subject] : ['Why']);
   for (const clause of detail.groupsRows ? withOneRowForNodes(diagnosis) : because)
     printer.printClause(clause, blockIndent);
   for (const reason of lastsBecause) printer.printText(reason, blockIndent);
   printer.beginBlock();
   for (const note of detail.isWhole || detail.showsNotes ? notes : []) printer.printText(note);
   if (detail.isWhole && troubles.length > 1) printer.printText(['In all, this affects: {0}.', troubleList(troubles)]);
-  printForecast(printer, diagnosis, detail.isWhole);
+  if (isEndless(diagnosis)) printer.printText(['It does not end by itself.']);
   printFixes(printer, diagnosis, detail);
 }
 
-const downClauses: readonly string[] = ['{0} crashed at {1}', '{0} has been stopped since {1}', '{0} is not running'];
-
-function withOneRowForNodes({ because }: Diagnosis): readonly Phrase[] {
-  const down = because.filter(
-    (clause): clause is Message => typeof clause === 'object' && downClauses.includes(clause[0]),
-  );
-  if (down.length < 2) return because;
-  const row: Phrase = [
-    'not running: {0}',
-    joinPhrases(
-      down.map(([, name]) => name as Phrase),
-      '{0}, {1}',
-    )!,
-  ];
-  return because.flatMap((clause): Phrase[] => {
-    if (clause === down[0]) return [row];
-    return down.includes(clause as Message) ? [] : [clause];
-  });
+function withOneRowForNodes({ because, page }: Diagnosis): readonly Phrase[] {
+  const down = page?.clauses.filter(({ downNode }) => downNode) ?? [];
+  if (!page || down.length < 2) return because;
+  const names = down.map(({ downNode }) => downNode!);
+  const row: Phrase = ['not running: {0}', joinPhrases(names, '{0}, {1}')!];
+  return page.clauses
+    .filter((clause) => !down.includes(clause) || clause === down[0])
+    .map((clause) => (clause === down[0] ? row : clause.text));
 }
 
-function printForecast(printer: ExplainPrinter, diagnosis: Diagnosis, isWhole: boolean): void {
-  const { endsAtMs, lookedUntilMs, next, outcome, repairs, nowMs } = diagnosis;
-  if (next) {
-    const wait = durationPhrase(next.atMs - nowMs);
-    printer.beginBlock(['Without a fix: broker {0} leads in {1}', next.leader, wait]);
-  } else if (endsAtMs && next === undefined) {
-    printer.beginBlock(['Without a fix: it ends in {0}', durationPhrase(endsAtMs - nowMs)]);
-  } else if (lookedUntilMs) printer.printText(horizonText(lookedUntilMs));
-  else if (
-    endsAtMs !== undefined &&
-    repairs.length === 0 &&
-    diagnosis.kind !== 'no-broker' &&
-    !diagnosis.hasUnknownCause
-  )
-    printer.printText(['It does not end by itself.']);
+/** A fix implies it, so only a page without one says it. */
+function isEndless({ kind, endsAtMs, next, lookedUntilMs, repairs, hasUnknownCause }: Diagnosis): boolean {
+  return (
+    endsAtMs === null && !next && !lookedUntilMs && repairs.length === 0 && kind !== 'no-broker' && !hasUnknownCause
+  );
+}
+
+export function printForecast(printer: ExplainPrinter, lines: readonly ForecastLine[]): void {
+  if (lines.length > 0) printer.beginBlock(forecastTitle);
+  for (const { text, tone } of lines) printer.printPainted(text, tone, blockIndent);
+}
+
+/** The forecast of the page, and what the longer trial of the symptom adds to it. */
+function* forecastOfDiagnosis(
+  diagnosis: Diagnosis,
+  { isWhole, forecast = [] }: DiagnosisDetail,
+): Iterable<ForecastLine> {
+  const { endsAtMs, lookedUntilMs, next, outcome, nowMs, subject } = diagnosis;
+  const endMs = next === undefined ? endsAtMs : next?.atMs;
+  const lines = forecast.filter(({ atMs }) => atMs !== undefined || !(endMs || lookedUntilMs));
+  if (endMs && !lines.some(({ atMs }) => atMs === endMs)) {
+    const end: Phrase = next ? ['broker {0} leads {1}.', next.leader, subject] : ['the problem ends.'];
+    lines.push({ atMs: endMs, text: timed(endMs, nowMs, end), tone: 'good' });
+  }
+  yield* lines.sort(byRules(({ atMs }) => atMs ?? Infinity));
+  if (lookedUntilMs) yield { text: horizonText(lookedUntilMs), tone: 'warning' };
   const ownLoss = next && next.lostCount > 0 ? [lossText(next, topicOf(diagnosis))] : [];
-  for (const text of [...ownLoss, ...waitingLossTexts(outcome)]) printer.printPainted(text, 'bad', blockIndent);
-  for (const text of outcome && isWhole ? outcomeTexts(outcome) : []) printer.printText(text, blockIndent);
+  const hasToldLoss = lines.some(({ isLoss }) => isLoss);
+  for (const text of hasToldLoss && !isWhole ? [] : [...ownLoss, ...waitingLossTexts(outcome)])
+    yield { text, tone: 'bad' };
+  for (const text of outcome && isWhole ? outcomeTexts(outcome) : []) yield { text, tone: 'faint' };
 }
 
 /** Symptoms with the same obstacles and repairs become one diagnosis. */
@@ -80,7 +87,7 @@ export function joinedDiagnoses(diagnoses: readonly Diagnosis[]): readonly Diagn
   return Array.from(groupBy(diagnoses, keyOf).values(), (alike) => {
     const troubles = alike.flatMap((each) => each.troubles ?? []);
     const all = alike.flatMap((each) => each.sentences);
-    const sentences = [...new Map(all.map((sentence) => [english(sentence), sentence])).values()];
+    const sentences = [...new Map(all.map((sentence) => [phraseKey(sentence), sentence])).values()];
     return { ...alike[0]!, sentences, ...(troubles.length > 0 && { troubles }) };
   });
 }

@@ -2,6 +2,8 @@ import { parsePartitionName } from '../../../../base/protocol/topicPartition';
 import { durationPhrase } from '../../../../base/text/durations';
 import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { shellText } from '../../../../base/text/shell';
+import type { ForecastLine } from '../../../views/description/forecastText';
+import type { PlanKind } from '../options';
 import { lossText, valueText } from '../partition/newLeader';
 import type { ExplainPrinter } from '../printer';
 import { blockIndent } from '../printer';
@@ -9,6 +11,7 @@ import { harmTexts, outcomeTexts, protectionTexts, repairLossTexts } from '../re
 import { planFile } from '../repairs/reassignmentPlans';
 import type { Repair } from '../repairs/repair';
 import type { Diagnosis } from './diagnosis';
+import { isTouchedBy } from './suspects';
 
 /** How much of a diagnosis is printed. */
 export interface DiagnosisDetail {
@@ -20,12 +23,22 @@ export interface DiagnosisDetail {
   readonly groupsRows?: boolean;
   /** A fix with many rows of commands shows this command in their place. */
   readonly insteadOfLongFix?: string | undefined;
+  /** A window that is very low has only the best fix, or none. */
+  readonly maxFixes?: number;
+  /** What the page's description expects of the partitions. */
+  readonly forecast?: readonly ForecastLine[];
+  /** The brokers whose whole state the page has drawn. */
+  readonly drawnIds?: readonly number[];
+  /** Nothing above the obstacles says which partition they are about. */
+  readonly namesSubject?: boolean;
 }
 
 export const topicOf = ({ subject }: Diagnosis): string => parsePartitionName(subject)!.topic;
 
 /** A fix with more rows of commands, such as a long plan, would push everything else off a screen. */
 const maxCommandRows = 8;
+/** Two rows. The user gets a longer plan from a command. */
+const maxPlanLength = 130;
 /** A title names up to this many lost records by their values. */
 const maxNamedRecords = 2;
 
@@ -50,15 +63,18 @@ function bestFixes(repairs: readonly Repair[]): readonly Repair[] {
 }
 
 export function printFixes(printer: ExplainPrinter, diagnosis: Diagnosis, detail: DiagnosisDetail): void {
-  const { isWhole, insteadOfLongFix } = detail;
-  for (const repair of isWhole ? diagnosis.repairs : bestFixes(diagnosis.repairs)) {
+  const { isWhole, insteadOfLongFix, maxFixes, drawnIds = [] } = detail;
+  const unnamed = diagnosis.page?.bystanders.filter(({ nodes: [id] }) => !drawnIds.includes(id!)) ?? [];
+  for (const repair of isWhole ? diagnosis.repairs : bestFixes(diagnosis.repairs).slice(0, maxFixes)) {
     const { outcome } = repair;
     printer.beginBlock();
     printer.printPainted(titleOf(repair, diagnosis), hasLoss(repair) ? 'warning' : 'good');
-    const printCommands = (page: ExplainPrinter): void => page.printCommands(commandLines(repair), blockIndent);
+    const printCommands = (page: ExplainPrinter): void => page.printCommands(fixLines(repair, diagnosis), blockIndent);
     if (insteadOfLongFix && printer.rowsOf(printCommands) > maxCommandRows)
       printer.printText(['Its commands are long. See them: {0}', insteadOfLongFix], blockIndent);
     else printCommands(printer);
+    for (const { text } of unnamed.filter((each) => isTouchedBy(repair.commands, each)))
+      printer.printText(['It also ends this: {0}.', text], blockIndent);
     for (const text of costTexts(repair, diagnosis)) printer.printPainted(text, 'bad', blockIndent);
     if (!outcome) continue;
     // The title of a risky fix says that it protects less.
@@ -66,6 +82,20 @@ export function printFixes(printer: ExplainPrinter, diagnosis: Diagnosis, detail
       for (const text of protectionTexts(outcome)) printer.printPainted(text, 'warning', blockIndent);
     for (const text of isWhole ? outcomeTexts(outcome) : []) printer.printText(text, blockIndent);
   }
+}
+
+function fixLines(repair: Repair, { subject }: Diagnosis): readonly string[] {
+  if ((repair.plan?.length ?? 0) <= maxPlanLength) return commandLines(repair);
+  const kind: PlanKind = repair.kind === 'more-replicas' ? repair.kind : 'replace-replicas';
+  const printing = shellText([
+    'kafka-lab',
+    'explain',
+    '--plan',
+    kind,
+    ...(subject.startsWith('-') ? ['--'] : []),
+    subject,
+  ]);
+  return [`${printing} > ${planFile}`, ...repair.commands.map(shellText)];
 }
 
 export function commandLines({ commands, plan }: Pick<Repair, 'commands' | 'plan'>): readonly string[] {

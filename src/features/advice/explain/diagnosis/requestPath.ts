@@ -1,7 +1,8 @@
-import { countPhrase, english, type Phrase } from '../../../../base/text/phrase';
+import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { nextExpiryMs } from '../../../../sim/cluster/nodes';
 import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
 import { noLeader, type Partition, targetReplicas } from '../../../../sim/model/cluster';
+import { controllerProfile } from '../../../../sim/model/controllerProfile';
 import { allowedLagMs, uncleanElectionEnabled } from '../../../../sim/model/effectiveConfig';
 import { knowledgeOf } from '../../../../sim/model/knowledge';
 import { hasStaleMetadata, isStillStarting, knowsEpoch, roundTripMs } from '../../../../sim/model/linkedNodes';
@@ -19,24 +20,43 @@ import { isInternalTopic } from '../../../../sim/model/topicNames';
 import { brokersPhrase } from '../../../../sim/story/basicEvents';
 import { Reachability } from '../../../../sim/story/reachability';
 import { clientPlace } from '../../../../storage/sessions/clientPlace';
+import { hasEmptiedDisk } from '../../../common/command/cluster/replicaState';
 import { lostMajority } from '../../../common/findings/effects';
 import { storesState } from '../../../common/findings/internalTopics';
 import { confirmsWrites, hangingFollowers } from '../../../common/obstacles/blockedWrites';
-import { missedDecisions, sessionObstacle } from '../../../common/obstacles/nodeObstacles';
+import { missedDecisions, nodeName, sessionObstacle } from '../../../common/obstacles/nodeObstacles';
+import type { ObstacleKind } from '../../../common/obstacles/obstacle';
 import { absenceOf, replicaObstacle, throttleObstacle } from '../../../common/obstacles/replicaObstacles';
-import { slowBrokerNotes, unreachableBroker } from '../cluster/broker';
+import { unreachableBroker } from '../../../views/description/reach';
+import { slowBrokerNotes } from '../cluster/broker';
 import { leaderCandidates } from '../partition/nextLeader';
 import { downVoters } from '../repairs/repairs';
 import { copiedOutsideIsr } from './causes';
+import { failedStartCause } from './causeWordings';
 import type { Suspect } from './suspects';
 import type { Symptom } from './symptoms';
 
 // With several troubles there is no single cause. So this follows the failing request, and notes all that it meets.
 
+/** What a request meets, besides a faulty condition or an `Obstacle`. */
+type RuleKind =
+  | ('small-isr' | 'hanging-followers' | 'live-session' | 'removed-replica' | 'only-replica' | 'empty-disk')
+  | ('crash-leaves-elr' | 'outside-isr' | 'imported-outside-isr')
+  | (typeof controllerKinds)[number];
+
+const controllerKinds = ['no-majority', 'no-zookeeper', 'unknown-controller', 'no-active-controller'] as const;
+
+/** One thing that stands in the way. */
+export interface Clause {
+  readonly kind: Suspect['kind'] | ObstacleKind | RuleKind;
+  readonly text: Phrase;
+  /** The name of a node of which the clause says only that it does not run. */
+  readonly downNode?: Phrase;
+}
+
 /** What stands in the way of a symptom's request, in the order in which the request meets it. */
 export interface Obstacles {
-  /** A clause for each one. */
-  readonly because: readonly Phrase[];
+  readonly clauses: readonly Clause[];
   /** Those that are faulty conditions. The others are Kafka's rules, or need only time. */
   readonly causes: readonly Suspect[];
   /** A follower that an imported cluster keeps out of the ISR may be catching up in the real one. */
@@ -49,31 +69,29 @@ export function obstaclesOf(view: StoredCluster, symptom: Symptom, suspects: rea
   path.follow(symptom);
   const clauses = [...path.clauses.values()];
   // The headline has said that no controller is active.
-  const repeats = (clause: Phrase) =>
-    symptom.kind === 'no-controller' && clauses.length > 1 && english(clause) === withoutController.other;
+  const repeats = ({ kind }: Clause): boolean =>
+    symptom.kind === 'no-controller' && clauses.length > 1 && kind === 'no-active-controller';
   const { causes, hasUnknownCause } = path;
-  return { because: clauses.filter((clause) => !repeats(clause)), causes: [...causes], hasUnknownCause };
+  return { clauses: clauses.filter((clause) => !repeats(clause)), causes: [...causes], hasUnknownCause };
 }
 
-const withoutController = {
-  majority: 'the quorum has no majority, so no leader or ISR can change',
-  zooKeeper: 'without ZooKeeper, no leader or ISR can change',
-  unknown: 'the imported cluster has no active controller. It is unknown whether the real one has',
-  other: 'no controller is active, so no leader or ISR can change',
-} as const;
+/** Whether it says that no controller can decide. */
+export const isAboutController = ({ kind }: Clause): boolean => controllerKinds.some((each) => each === kind);
 
-/** Whether these obstacles include that no controller can decide. */
-export function namesController(because: readonly Phrase[]): boolean {
-  return because.some(
-    (clause) => typeof clause === 'object' && Object.values<string>(withoutController).includes(clause[0]),
-  );
+/** Why no unclean election has given the partition a leader. */
+function uncleanRule(view: StoredCluster, { topic, leader }: Partition): Phrase {
+  if (!uncleanElectionEnabled(view, topic)) return ['unclean elections are off'];
+  const awaitsCheck = leader === noLeader && controllerProfile(view).uncleanElection === 'on-interval';
+  return [
+    awaitsCheck ? 'the periodic check for unclean elections is not due yet' : 'only an unclean election is possible',
+  ];
 }
 
 const processKinds: readonly Suspect['kind'][] = ['changed-id', 'not-running', 'frozen', 'failed-dir', 'full-disk'];
 
 class RequestPath {
-  /** By their English text, so that an obstacle on two parts of the path is named once. */
-  readonly clauses = new Map<string, Phrase>();
+  /** By their condition, or by their kind and node, so that an obstacle on two parts of the path is named once. */
+  readonly clauses = new Map<Suspect | string, Clause>();
   readonly causes = new Set<Suspect>();
   hasUnknownCause = false;
 
@@ -116,11 +134,15 @@ class RequestPath {
     const minIsr = effectiveMinIsr(view, partition);
     if (this.meet(({ kind }) => kind === 'few-replicas')) return;
     if (isIsrTooSmall(isr, minIsr)) {
-      this.note(['the ISR has {0}, but min.insync.replicas requires {1}', countPhrase(isr.length, 'broker'), minIsr]);
+      this.note('small-isr', [
+        'the ISR has {0}, but min.insync.replicas requires {1}',
+        countPhrase(isr.length, 'broker'),
+        minIsr,
+      ]);
       for (const id of replicas) if (!isr.includes(id)) this.follower(partition, id);
     } else {
       const hanging = hangingFollowers(view, partition);
-      this.note(['the leader waits for {0} in its ISR', brokersPhrase(hanging)]);
+      this.note('hanging-followers', ['the leader waits for {0} in its ISR', brokersPhrase(hanging)]);
       for (const id of hanging) this.fetch(partition, id);
     }
     this.isrChange(leader);
@@ -140,12 +162,13 @@ class RequestPath {
   /** The way from a leader that does not answer, or from none, to the next one. */
   private election(partition: Partition): void {
     const { view } = this;
-    const { leader, replicas, isr, elr, topic } = partition;
+    const { leader, replicas, isr, elr } = partition;
     const leaderNode = view.node(leader);
     if (leaderNode) {
       this.connection('clients', leader);
       this.membership(leader, /* needsController */ false);
-      if (nextExpiryMs(view, leaderNode) !== null) this.note(['the session of broker {0} has not expired yet', leader]);
+      if (nextExpiryMs(view, leaderNode) !== null)
+        this.note('live-session', ['the session of broker {0} has not expired yet', leader]);
     }
     const candidates = leaderCandidates(partition).filter((id) => id !== leader);
     const isReady = (id: number) => !absenceOf(view, partition, id) && !sessionObstacle(view, view.node(id)!);
@@ -153,26 +176,33 @@ class RequestPath {
     const isReplaced = !leaderNode || !isHeartbeating(leaderNode) || view.isOffline(partition, leader);
     const lacksSuccessor = isReplaced && !candidates.some((id) => replicas.includes(id) && isReady(id));
     const awaited = leader === noLeader && candidates.length === 0 ? replicas : candidates;
-    if (lacksSuccessor) for (const id of awaited) this.membership(id, /* needsController */ false);
+    for (const id of lacksSuccessor ? awaited : []) {
+      this.membership(id, /* needsController */ false);
+      const node = view.node(id);
+      if (node && hasEmptiedDisk(view, partition, node))
+        this.note('empty-disk', ['the disk of broker {0} is empty', id], id);
+    }
     this.controller();
     const removed = isr.filter((id) => !replicas.includes(id));
     if (removed.length > 0)
-      this.note(['a cancelled reassignment has removed the replica of {0} from the list', brokersPhrase(removed)]);
+      this.note('removed-replica', [
+        'a cancelled reassignment has removed the replica of {0} from the list',
+        brokersPhrase(removed),
+      ]);
     if (!lacksSuccessor || removed.length > 0) return;
-    if (replicas.length === 1) this.note(['there is no other replica that could take over']);
+    if (replicas.length === 1) this.note('only-replica', ['there is no other replica that could take over']);
     const stopped = elr.filter((id) => view.node(id)?.process === 'stopped');
     const killed = [...isr, ...elr].filter((id) => view.node(id)?.process === 'killed');
     if (stopped.length > 0 && killed.length > 0) {
       const sentence = 'after a crash, {0} must leave the ELR, so a clean election waits for {1}';
-      this.note([sentence, brokersPhrase(killed), brokersPhrase(stopped)]);
+      this.note('crash-leaves-elr', [sentence, brokersPhrase(killed), brokersPhrase(stopped)]);
     }
     const behind = replicas.filter((id) => id !== leader && !awaited.includes(id) && servingBrokerIds(view).has(id));
     if (behind.length === 0) return;
-    const isAllowed = uncleanElectionEnabled(view, topic);
-    const rule: Phrase = [isAllowed ? 'unclean elections are on' : 'unclean elections are off'];
+    const rule = uncleanRule(view, partition);
     const sentence =
       behind.length > 1 ? '{0} run, but are not in sync, and {1}' : '{0} runs, but is not in sync, and {1}';
-    this.note([sentence, brokersPhrase(behind), rule]);
+    this.note('outside-isr', [sentence, brokersPhrase(behind), rule]);
   }
 
   /** What keeps a replica out of the ISR. */
@@ -182,10 +212,11 @@ class RequestPath {
     if (view.node(id)?.process !== 'running') return;
     if (throttleObstacle(view, partition, id)) this.meet(({ kind }) => kind === 'throttle');
     const obstacle = replicaObstacle(view, partition, id);
-    if (obstacle?.kind === 'catching-up' || (obstacle?.kind === 'joining' && !isBlocked)) this.note(obstacle.text);
+    if (obstacle?.kind === 'catching-up' || (obstacle?.kind === 'joining' && !isBlocked))
+      this.note(obstacle.kind, obstacle.text, id);
     const copied = !isBlocked && !obstacle && copiedOutsideIsr(view, partition, id);
     if (!copied) return;
-    this.note(copied);
+    this.note('imported-outside-isr', copied, id);
     this.hasUnknownCause = true;
   }
 
@@ -210,7 +241,7 @@ class RequestPath {
     const isBlocked = [this.process(id), this.session(id)].includes(true);
     const node = this.view.node(id);
     const obstacle = node?.process === 'running' ? sessionObstacle(this.view, node) : undefined;
-    if (obstacle?.kind === 'joining' && !isBlocked) this.note(obstacle.text);
+    if (obstacle?.kind === 'joining' && !isBlocked) this.note(obstacle.kind, obstacle.text, id);
     if (obstacle && needsController) this.controller();
   }
 
@@ -242,7 +273,7 @@ class RequestPath {
     );
     const isMisled = !brokersUseKraft && active !== undefined && active !== node && this.address(active.id, id);
     if (hasStaleMetadata(view, id) && node.process === 'running' && (isCut || isMisled))
-      this.note(missedDecisions(id).text);
+      this.note('missed-decisions', missedDecisions(id).text, id);
     return isCut || isMisled;
   }
 
@@ -266,11 +297,14 @@ class RequestPath {
     this.meet(
       ({ link }) => link?.kind === 'cut' && voters.some((one) => voters.some((other) => isCutBy(link, one, other))),
     );
-    if (lostMajority(view).length > 0) this.note([withoutController.majority]);
-    else if (isWithoutZooKeeper) this.note([withoutController.zooKeeper]);
+    if (lostMajority(view).length > 0)
+      this.note('no-majority', ['the quorum has no majority, so no leader or ISR can change']);
+    else if (isWithoutZooKeeper) this.note('no-zookeeper', ['without ZooKeeper, no leader or ISR can change']);
     else if (knowledgeOf(view) && knowledgeOf(view)!.facts.activeController !== 'read')
-      this.note([withoutController.unknown]);
-    else this.note([withoutController.other]);
+      this.note('unknown-controller', [
+        'the imported cluster has no active controller. It is unknown whether the real one has',
+      ]);
+    else this.note('no-active-controller', ['no controller is active, so no leader or ISR can change']);
   }
 
   /** The link to a broker, and the address that it advertises. */
@@ -301,12 +335,14 @@ class RequestPath {
     const met = this.suspects.filter(isMet);
     for (const suspect of met) {
       this.causes.add(suspect);
-      this.note(suspect.text);
+      const { kind, text, nodes } = suspect;
+      const isOnlyDown = kind === 'not-running' && !failedStartCause(this.view, suspect);
+      this.clauses.set(suspect, { kind, text, ...(isOnlyDown && { downNode: nodeName(this.view, nodes[0]!) }) });
     }
     return met.length > 0;
   }
 
-  private note(clause: Phrase): void {
-    this.clauses.set(english(clause), clause);
+  private note(kind: Clause['kind'], text: Phrase, nodeId?: number): void {
+    this.clauses.set(`${kind} ${nodeId}`, { kind, text });
   }
 }

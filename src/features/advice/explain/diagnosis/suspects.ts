@@ -1,4 +1,5 @@
 import { countPhrase, type Phrase } from '../../../../base/text/phrase';
+import { shellText } from '../../../../base/text/shell';
 import { atOnce } from '../../../../base/waiting';
 import { updateContainer } from '../../../../sim/cluster/containers/storedProject';
 import { effectiveMinIsr, hasActiveLeader } from '../../../../sim/log/replication';
@@ -17,7 +18,7 @@ import { clientPlace } from '../../../../storage/sessions/clientPlace';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { creationSettings, fittingSettings } from '../../../common/findings/internalTopics';
 import { type ReplacedBroker, replacedBrokers } from '../../../common/findings/replacedBrokers';
-import { unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
+import { hasFewReplicas, unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
 import { addressObstacle, linkObstacle } from '../../../common/obstacles/linkObstacles';
 import {
   fullDiskOf,
@@ -27,13 +28,14 @@ import {
 } from '../../../common/obstacles/nodeObstacles';
 import type { Obstacle, ObstacleTable } from '../../../common/obstacles/obstacle';
 import { absenceOf, throttleObstacle } from '../../../common/obstacles/replicaObstacles';
-import { unreachableBroker } from '../cluster/broker';
-import { type CommandStep, commandStep, type RepairStep, stepsThatStart } from '../repairs/repairSteps';
+import { unreachableBroker } from '../../../views/description/reach';
+import { type CommandStep, commandStep, commandsOf, type RepairStep, stepsThatStart } from '../repairs/repairSteps';
 import { brokerRepair, downVoters, restartWith } from '../repairs/repairs';
 import { sizeLimitRepair, throttledCopies, throttleRemoval } from '../repairs/settingRepairs';
 import { causeText, datedCauseText } from './causeWordings';
 import { isUnregistered, unknownReplicas, unknownReplicasText } from './goneBrokers';
 import type { Symptom } from './symptoms';
+import type { Words } from './trials';
 import { trialCause } from './trials';
 
 /** A faulty condition of the cluster. `requestPath.ts` says whether it is in a symptom's way. */
@@ -251,7 +253,7 @@ function* partitionSuspects(view: StoredCluster, partition: Partition, kind: Sym
     yield { kind: 'size-limit', nodes: [], text: ['no batch fits into {0}', `max.message.bytes=${limit}`], commands };
   }
   const minIsr = effectiveMinIsr(view, partition);
-  if (kind !== 'no-writes' || replicas.length >= minIsr) return;
+  if (kind !== 'no-writes' || !hasFewReplicas(view, partition)) return;
   yield {
     kind: 'few-replicas',
     nodes: [],
@@ -268,8 +270,8 @@ function throttleSuspect(view: StoredCluster, partition: Partition): readonly Su
   const [first] = fetching.map((id) => causeText(view, throttleObstacle(view, partition, id)!));
   const present: Phrase | undefined =
     first && fetching.length > 1 ? ['{0}. A throttle also limits {1}', first, brokersPhrase(fetching.slice(1))] : first;
-  // A throttle that slows no running replica is not in the way yet, so no page names it.
-  const text = present ?? '';
+  // A throttle that slows no running replica is not in the way yet, but a fix may remove it.
+  const text: Phrase = present ?? ['a throttle would slow the replicas that return'];
   const throttle: Obstacle = { kind: 'throttle', nodes: [], text, removal: { by: 'ending-throttles', partition } };
   return suspectOf(view, throttle);
 }
@@ -295,4 +297,16 @@ function settingSuspect(view: StoredCluster, topic: string): readonly Suspect[] 
       text,
     },
   ];
+}
+
+/** Whether one of these commands ends the condition. */
+export function isTouchedBy(commands: readonly Words[], { nodes, commands: steps = [] }: Suspect): boolean {
+  const ownCommands = commandsOf(steps);
+  return commands.some((words) => {
+    const [, noun, verb = '', ...ids] = words;
+    if (!['clear', 'start', 'resume'].includes(verb))
+      return words[0] !== 'kafka-lab' && ownCommands.some((own) => shellText(own) === shellText(words));
+    const namesNode = ids.length === 0 || nodes.length === 0 || nodes.some((id) => ids.includes(String(id)));
+    return namesNode && ownCommands.some((own) => own[1] === noun && own[2] === verb);
+  });
 }

@@ -21,7 +21,7 @@ export type OwnEnd = Horizon & { readonly atMs: number | null; readonly outcome?
 export class SymptomTrials {
   constructor(
     private readonly runTrial: RunTrial,
-    private readonly known: SymptomCase,
+    readonly known: SymptomCase,
     readonly baseline: Baseline,
     private readonly deadlineMs = Infinity,
   ) {}
@@ -66,7 +66,7 @@ export class SymptomTrials {
   }
 
   private aftermathOf(copy: ClusterSession, soonMs?: number): Aftermath {
-    if (this.letsTimePass) return aftermathOf(copy, soonMs);
+    if (this.letsTimePass) return aftermathOf(copy, this.baseline.now, soonMs);
     const condition = copy.read(conditionOf);
     return { ...condition, troublesSoon: condition.troubles };
   }

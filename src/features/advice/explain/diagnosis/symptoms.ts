@@ -1,7 +1,7 @@
 import { coordinatorPartition } from '../../../../base/jvm/murmur2';
 import { partitionText } from '../../../../base/protocol/topicPartition';
 import { countPhrase, nodePhrase, type Phrase } from '../../../../base/text/phrase';
-import { hasActiveLeader, isBelowMinIsr } from '../../../../sim/log/replication';
+import { hasActiveLeader } from '../../../../sim/log/replication';
 import { quotasOf } from '../../../../sim/log/replicationThrottle';
 import { writesAboveThrottle } from '../../../../sim/log/throttledCopies';
 import { noLeader, type Partition } from '../../../../sim/model/cluster';
@@ -13,14 +13,19 @@ import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../sim/model/topicNames';
 import { isZooKeeperStopped } from '../../../../sim/model/zooKeeperState';
 import { nameList } from '../../../common/findings/effects';
-import { creationProblems, outageOf, storesState } from '../../../common/findings/internalTopics';
+import { creationProblems, outageOf } from '../../../common/findings/internalTopics';
 import { type OffsetProblem, offsetProblems } from '../../../common/findings/offsetProblems';
 import { reassignmentOf, reassignmentText } from '../../../common/findings/reassignments';
 import { replacedBrokers } from '../../../common/findings/replacedBrokers';
 import { leadsInOldEpoch } from '../../../common/findings/staleLeaders';
-import { confirmsWrites, unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
 import { nodeProblem } from '../../../common/obstacles/nodeObstacles';
-import { answersClients, unreachableBroker } from '../cluster/broker';
+import { partitionNames } from '../../../views/description/description';
+import type { PartitionEffect } from '../../../views/description/effect';
+import { effectAtLeader, effectReader, fails } from '../../../views/description/effect';
+import type { Forecast } from '../../../views/description/forecast';
+import { isHarmful } from '../../../views/description/forecast';
+import { unreachableBroker } from '../../../views/description/reach';
+import { effectSentence } from '../../../views/description/wording';
 import { deletionText } from '../cluster/topicOrigin';
 import { retentionOf } from '../partition/retention';
 import { failedStarts } from './failedStarts';
@@ -55,34 +60,26 @@ export interface Symptom {
   readonly factsIn: (view: StoredCluster) => readonly Phrase[];
 }
 
-function silentLeaderText(partition: Partition): Phrase {
-  return ['{0} does not answer, so its producers and consumers wait.', partitionText(partition)];
+/** Empty if a write with acks=all is confirmed. */
+function failureFacts(effect: PartitionEffect, partition: Partition): readonly Phrase[] {
+  return effect !== 'healthy' && fails(effect) ? [effectSentence(effect, partitionText(partition))] : [];
 }
 
 /** What becomes of a write that arrives at a working leader. Empty if it is confirmed. */
-function refusalFacts(view: StoredCluster, partition: Partition): readonly Phrase[] {
-  const name = partitionText(partition);
-  if (unmeetableSizeLimit(view, partition) !== undefined)
-    return [['The leader of {0} refuses every record as too large.', name]];
-  if ((isInternalTopic(partition.topic) ? storesState : confirmsWrites)(view, partition)) return [];
-  const isTooSmall = isBelowMinIsr(view, partition);
-  return [[isTooSmall ? '{0} refuses writes with acks=all.' : 'Writes to {0} with acks=all wait.', name]];
-}
+const refusalFacts = (view: StoredCluster, partition: Partition): readonly Phrase[] =>
+  failureFacts(effectAtLeader(view, partition), partition);
 
 const partitionFacts = {
   deletion: (view, { topic }) => (view.topic(topic)!.deleting ? [deletionText(topic)] : []),
   'no-leader'(view, partition): readonly Phrase[] {
-    const { leader } = partition;
-    const name = partitionText(partition);
-    if (leader === noLeader) return [['{0} has no leader, so its producers and consumers wait.', name]];
     if (hasActiveLeader(view, partition)) return [];
     return leadsInOldEpoch(view, partition)
-      ? [['Broker {0} leads {1}, but has missed its new leader epoch.', leader, name]]
-      : [silentLeaderText(partition)];
+      ? [['Broker {0} leads {1}, but has missed its new leader epoch.', partition.leader, partitionText(partition)]]
+      : failureFacts(effectReader(view)(partition), partition);
   },
   'no-writes'(view, partition): readonly Phrase[] {
     if (!hasActiveLeader(view, partition)) return partitionFacts['no-leader'](view, partition);
-    return answersClients(view, partition.leader) ? refusalFacts(view, partition) : [silentLeaderText(partition)];
+    return failureFacts(effectReader(view)(partition), partition);
   },
   'waiting-move'(_, partition) {
     const move = reassignmentOf(partition);
@@ -90,9 +87,8 @@ const partitionFacts = {
   },
   'small-isr'(_, partition): readonly Phrase[] {
     const wanted = partition.replicas.filter((id) => !partition.addingReplicas.includes(id));
-    const count = wanted.filter((id) => partition.isr.includes(id)).length;
-    if (count === wanted.length) return [];
-    return [['{0} has only {1} of {2} replicas in sync.', partitionText(partition), count, wanted.length]];
+    const isInSync = wanted.every((id) => partition.isr.includes(id));
+    return isInSync ? [] : [effectSentence('under-replicated', partitionText(partition))];
   },
 } satisfies Record<string, (view: StoredCluster, partition: Partition) => readonly Phrase[]>;
 
@@ -234,6 +230,22 @@ export function absenceSymptom(view: StoredCluster, id: number): readonly Sympto
   const factsIn = (cluster: StoredCluster): readonly Phrase[] =>
     nodeProblem(cluster, id) ? [['The cluster lacks {0}.', nodePhrase(node.role, id)]] : [];
   return present(view, { kind: 'absent-node', subject: isBroker(node) ? `broker ${id}` : '', broker: id, factsIn });
+}
+
+/** For partitions that are healthy, but will fail: the first broker of theirs that has a trouble. */
+export function comingSymptom(
+  view: StoredCluster,
+  forecast: Forecast,
+  partitions: readonly Partition[],
+): readonly Symptom[] {
+  const harmed = new Set(partitionNames(forecast.changes.filter(isHarmful)));
+  const ids = partitions.filter((each) => harmed.has(partitionText(each))).flatMap(({ replicas }) => replicas);
+  return [...new Set(ids)].flatMap((id) => absenceSymptom(view, id)).slice(0, 1);
+}
+
+/** The partitions that a fix of the symptom must mend. */
+export function namedPartitions({ subject, troubles = [] }: Symptom): ReadonlySet<string> {
+  return new Set([subject, ...troubles.map(({ partition }) => partition)]);
 }
 
 /** Whether a group has a committed offset that the log does not have, or has given to another record. */

@@ -7,10 +7,10 @@ import { noLeader, type Partition } from '../../../../sim/model/cluster';
 import { hasReplicaOutOfSync } from '../../../../sim/model/partitionHealth';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../sim/model/topicNames';
-import { storesState } from '../../../common/findings/internalTopics';
 import { reassignmentOf } from '../../../common/findings/reassignments';
-import { confirmsWrites, hangingFollowers, unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
-import { answersClients } from '../cluster/broker';
+import { hangingFollowers } from '../../../common/obstacles/blockedWrites';
+import type { PartitionEffect } from '../../../views/description/effect';
+import { effectAtLeader, effectReader, fails, isUnavailable } from '../../../views/description/effect';
 import { leaderCandidates } from '../partition/nextLeader';
 
 // The worst symptom of every partition, without its sentences. So it is quick enough for the whole cluster.
@@ -19,7 +19,7 @@ import { leaderCandidates } from '../partition/nextLeader';
 const troubleKinds = ['no-leader', 'no-writes', 'waiting-move', 'small-isr'] as const;
 export type TroubleKind = (typeof troubleKinds)[number];
 
-/** The words of `status`, the worst first. */
+/** For the outcome of a fix, the worst first. */
 const troubleLabels = {
   'no-leader': 'no leader',
   'silent-leader': 'leader does not answer',
@@ -52,33 +52,27 @@ export const isOutage = (kind: string): boolean => kind === 'no-leader' || kind 
 
 /** Kafka's own topics come last, so that a short list names the user's. A topic that is being deleted is left out. */
 export function troubledPartitions(view: StoredCluster, topics = view.topics()): readonly TroubledPartition[] {
-  const reachable = new Map<number, boolean>();
-  const reaches = (leader: number): boolean => {
-    if (!reachable.has(leader)) reachable.set(leader, answersClients(view, leader));
-    return reachable.get(leader)!;
-  };
+  const effectOf = effectReader(view);
   const found: TroubledPartition[] = [];
   for (const topic of topics.toSorted(byRules(({ name }) => isInternalTopic(name))))
     for (const partition of topic.deleting ? [] : view.partitions(topic)) {
-      const isLed = hasActiveLeader(view, partition);
-      const isReachable = isLed && reaches(partition.leader);
-      const kind = isLed ? troubleWithLeader(view, partition, isReachable) : 'no-leader';
+      const [effect, isLed] = [effectOf(partition), hasActiveLeader(view, partition)];
+      const isReachable = isLed && !isUnavailable(effect);
+      const kind = isLed ? troubleWithLeader(partition, effect) : 'no-leader';
       if (kind) found.push({ partition, kind, isReachable });
     }
   return found;
 }
 
-function troubleWithLeader(view: StoredCluster, partition: Partition, isReachable: boolean): TroubleKind | undefined {
-  const takesWrites = isInternalTopic(partition.topic) ? storesState : confirmsWrites;
-  if (!isReachable || unmeetableSizeLimit(view, partition) !== undefined || !takesWrites(view, partition))
-    return 'no-writes';
+function troubleWithLeader(partition: Partition, effect: PartitionEffect): TroubleKind | undefined {
+  if (fails(effect)) return 'no-writes';
   if (reassignmentOf(partition)) return 'waiting-move';
   return hasReplicaOutOfSync(partition) ? 'small-isr' : undefined;
 }
 
 /** A partition's worst trouble, if clients reach its leader. */
 export function troubleOf(view: StoredCluster, partition: Partition): TroubleKind | undefined {
-  return hasActiveLeader(view, partition) ? troubleWithLeader(view, partition, /* isReachable */ true) : 'no-leader';
+  return hasActiveLeader(view, partition) ? troubleWithLeader(partition, effectAtLeader(view, partition)) : 'no-leader';
 }
 
 /** The brokers for which a partition with this trouble waits. */
@@ -103,15 +97,13 @@ export function firstNames(names: readonly string[]): string {
 }
 
 /** Equal troubles, the worst first. */
-export function troubleRows(
+function troubleRows(
   troubles: readonly Trouble[],
-): readonly { readonly label: Phrase; readonly isOutage: boolean; readonly names: readonly string[] }[] {
+): readonly { readonly label: Phrase; readonly names: readonly string[] }[] {
   const byLabel = groupBy(troubles, ({ kind, silentLeader }) => (silentLeader === undefined ? kind : 'silent-leader'));
   return Object.entries(troubleLabels).flatMap(([key, label]) => {
     const alike = byLabel.get(key as keyof typeof troubleLabels);
-    return alike
-      ? { label: [label], isOutage: isOutage(alike[0]!.kind), names: alike.map((each) => each.partition) }
-      : [];
+    return alike ? { label: [label], names: alike.map((each) => each.partition) } : [];
   });
 }
 

@@ -18,7 +18,7 @@ import { clientLocation } from '../../../../storage/sessions/clientPlace';
 import { readKafkaCall } from '../../../common/command/arguments/kafkaCall';
 import { suggested } from '../../../common/command/hints/suggestedCommand';
 import type { ToolRun } from '../../../common/command/toolRuns/toolWatcher';
-import { adviceForMistakes } from '../repairs/composeFile';
+import { adviceForMistakes } from '../../../views/description/reach';
 
 /** The values for the placeholders of hints. A fact that does not hold is undefined. */
 export type Facts = Readonly<Record<string, Phrase | undefined>>;

@@ -26,8 +26,8 @@ import { usesWindowsShell } from '../../../common/command/hints/shownCommands';
 import { suggested, suggestedCommand } from '../../../common/command/hints/suggestedCommand';
 import type { ToolRun } from '../../../common/command/toolRuns/toolWatcher';
 import { impossibleTopics } from '../../../common/findings/internalTopics';
+import { adviceForMistakes } from '../../../views/description/reach';
 import { errorOf, failedStarts } from '../diagnosis/failedStarts';
-import { adviceForMistakes } from '../repairs/composeFile';
 import { bootstrapFacts, type Facts, zooKeeperFacts } from './addressFacts';
 
 const votersSetting = 'controller.quorum.voters';

@@ -22,12 +22,14 @@ import { type LayoutRisk, layoutRisks } from '../../../common/findings/layoutRis
 import { type Reassignment, reassignmentOf } from '../../../common/findings/reassignments';
 import { type StaleLeader, staleLeaders } from '../../../common/findings/staleLeaders';
 import { replicaObstacle } from '../../../common/obstacles/replicaObstacles';
+import type { Forecast } from '../../../views/description/forecast';
+import { noChange } from '../../../views/description/forecast';
 import { linkWarnings, unreachableLeader } from '../cluster/broker';
 import { type Causes, causesOf, copiedOutsideIsr } from '../diagnosis/causes';
 import { type Diagnosis, diagnose } from '../diagnosis/diagnosis';
 import { type Horizon, horizonOf } from '../diagnosis/horizon';
 import { pendingNotes } from '../diagnosis/pendingNotes';
-import { keyedWrites, partitionSymptom } from '../diagnosis/symptoms';
+import { comingSymptom, keyedWrites, partitionSymptom } from '../diagnosis/symptoms';
 import { type Words, withTrials } from '../diagnosis/trials';
 import type { ExplainOptions } from '../options';
 import { completeReplicas } from '../repairs/recordsAtRisk';
@@ -147,7 +149,7 @@ export async function explainPartition(
   context: CliContext,
   name: TopicPartition,
   translate: Translator,
-  { format, all }: Pick<ExplainOptions, 'format' | 'all'>,
+  { format, all, forecast = noChange }: Pick<ExplainOptions, 'format' | 'all'> & { readonly forecast?: Forecast },
 ): Promise<PartitionAnswer> {
   const diagnoses = await diagnose(
     context,
@@ -156,7 +158,11 @@ export async function explainPartition(
       const [worst] = partitionSymptom(view, partitions, ['deletion', 'no-leader', 'no-writes', 'small-isr']);
       // An offline partition needs a leader first.
       const canMove = worst?.kind !== 'deletion' && worst?.kind !== 'no-leader';
-      return [...(worst ? [worst] : []), ...(canMove ? partitionSymptom(view, partitions, ['waiting-move']) : [])];
+      const symptoms = [
+        ...(worst ? [worst] : []),
+        ...(canMove ? partitionSymptom(view, partitions, ['waiting-move']) : []),
+      ];
+      return symptoms.length > 0 ? symptoms : comingSymptom(view, forecast, partitions);
     },
     { format },
   );

@@ -1,7 +1,8 @@
 import { partitionText } from '../../../../base/protocol/topicPartition';
-import { countPhrase, english, type Phrase } from '../../../../base/text/phrase';
+import { countPhrase, type Phrase, phraseKey } from '../../../../base/text/phrase';
 import { noLeader } from '../../../../sim/model/cluster';
 import type { FactKind } from '../../../../sim/model/knowledge';
+import { isIsrTooSmall } from '../../../../sim/model/partitionHealth';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { brokersPhrase } from '../../../../sim/story/basicEvents';
 import { copyTexts } from '../../../../sim/story/knowledgeText';
@@ -9,11 +10,15 @@ import { explainCommand } from '../../../common/command/hints/suggestedCommand';
 import { stopsDecisions } from '../../../common/findings/effects';
 import { impossibleTopicText } from '../../../common/findings/internalTopics';
 import { staleLeaderTexts } from '../../../common/findings/staleLeaders';
+import type { Forecast } from '../../../views/description/forecast';
+import { noChange } from '../../../views/description/forecast';
+import { descriptionOf } from '../../../views/description/headline';
+import { effectSentence } from '../../../views/description/wording';
 import { type Answer, printAnswer } from '../answerPage';
 import type { DisplacedLeaders } from '../cluster/displacedLeaders';
 import { deletionText } from '../cluster/topicOrigin';
 import type { Explanation } from '../diagnosis/causes';
-import { namesController } from '../diagnosis/requestPath';
+import { lacksController } from '../diagnosis/diagnosis';
 import { keyedWrites } from '../diagnosis/symptoms';
 import type { ExplainPrinter } from '../printer';
 import type { DiskStatus, OfflineStatus, PartitionAnswer } from './partition';
@@ -22,21 +27,29 @@ import { lossNotes } from './partitionNotes';
 /** The number of spaces before the lines under a heading. */
 const indent = 2;
 
-/** @param isWhole the history, the writes and the disks follow the answer */
+interface PageOptions {
+  /** The history, the writes and the disks follow the answer. */
+  readonly isWhole: boolean;
+  readonly displaced?: DisplacedLeaders | undefined;
+  readonly forecast?: Forecast;
+}
+
 export function printPartition(
   printer: ExplainPrinter,
   view: StoredCluster,
   answer: PartitionAnswer,
-  { isWhole, displaced }: { readonly isWhole: boolean; readonly displaced?: DisplacedLeaders | undefined },
+  { isWhole, displaced, forecast = noChange }: PageOptions,
 ): void {
   const { partition, diagnoses } = answer;
   const name = partitionText(partition);
   const page: Answer = {
     diagnoses,
-    calm: ['{0} has a leader and a full ISR.', name],
+    description: descriptionOf(view, forecast, {
+      hasTopic: (topic) => topic === partition.topic,
+      partition: partition.partition,
+    }),
     calmPartition: partition,
     partitions: [partition],
-    troubles: [],
     notes: notesOf(view, answer, isWhole),
     losses: lossNotes(view, [partition]),
     displaced,
@@ -49,13 +62,13 @@ export function printPartition(
 /** What the worst diagnosis does not say. */
 function notesOf(view: StoredCluster, answer: PartitionAnswer, isWhole: boolean): readonly Phrase[] {
   const { diagnoses, effects, retention, impossibleTopic, copy } = answer;
-  const isControllerNamed = diagnoses.some(({ because }) => namesController(because));
-  const keyed = keyedWrites(view, answer.partition).map(english);
+  const isControllerNamed = lacksController(diagnoses);
+  const keyed = keyedWrites(view, answer.partition).map(phraseKey);
   return [
     ...staleLeaderTexts(answer.staleLeaders ?? []).map((text): Phrase => ['{0}.', text]),
     ...(isWhole ? [] : diagnoses.slice(1).flatMap(({ sentences }) => sentences)),
     ...effects.filter(({ kind }) => !isControllerNamed || !stopsDecisions(kind)).map(({ text }) => text),
-    ...answer.notes.filter((note) => !keyed.includes(english(note))),
+    ...answer.notes.filter((note) => !keyed.includes(phraseKey(note))),
     ...(isWhole || diagnoses.length === 0 ? [...answer.unreachable, ...answer.linkWarnings] : []),
     ...(retention.isNotable ? retention.sentences : []),
     ...answer.risks.map(({ text }): Phrase => ['Risk: {0}', text]),
@@ -170,8 +183,7 @@ function* writesLines(answer: PartitionAnswer): Iterable<Phrase> {
   if (outcome === 'deleting') return yield deletionText(answer.partition.topic);
   if (outcome === 'old-epoch')
     return yield ['The leader can still take writes in its old epoch. A follower in the new epoch does not copy them.'];
-  if (writes.areRefused)
-    return yield ['The leader of {0} refuses every record as too large.', partitionText(answer.partition)];
+  if (writes.areRefused) return yield effectSentence('too-large', partitionText(answer.partition));
   if (outcome !== 'succeeds' && !refusesAcksAll) {
     yield ['Writes with acks=all wait. Still in the ISR, but not keeping up: {0}.', brokersPhrase(waitFor)];
     if (waitFor.some((id) => !isr.includes(id)))
@@ -198,7 +210,7 @@ function* writesLines(answer: PartitionAnswer): Iterable<Phrase> {
     minIsr,
     configSourceText(isSetForTopic, answer, 'minIsr'),
   ];
-  if (minIsr > replicas.length && (!refusesAcksAll || writes.isHighWatermarkHeld))
+  if (isIsrTooSmall(replicas, minIsr) && (!refusesAcksAll || writes.isHighWatermarkHeld))
     yield [
       'The replication factor is {0}, and this release never requires more in-sync replicas than that.',
       replicas.length,

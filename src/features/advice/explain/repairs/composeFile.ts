@@ -4,6 +4,7 @@ import { projectOf } from '../../../../sim/model/containers';
 import type { ClusterView } from '../../../../sim/model/turn';
 import { type ComposeAdvice, composeAdvice } from '../../../otherClusters/composeAdvice/advice';
 import { mistakeTexts, remarkTexts, repairLines } from '../../../otherClusters/composeAdvice/adviceText';
+import { adviceForMistakes } from '../../../views/description/reach';
 import type { Words } from '../diagnosis/trials';
 import type { ExplainPrinter } from '../printer';
 
@@ -12,13 +13,6 @@ export interface EditPrice {
   readonly warning: Phrase;
   /** The commands that change the same settings in the present containers. Missing if they fail on a copy. */
   readonly restarts: readonly Words[] | undefined;
-}
-
-/** The advice that `status` prints. Undefined if the cluster has no compose file, or the file has no mistake. */
-export function adviceForMistakes(view: ClusterView): ComposeAdvice | undefined {
-  const project = projectOf(view);
-  const advice = project && composeAdvice(view, project);
-  return advice?.mistakes.length ? advice : undefined;
 }
 
 /** If the file's own clients reach the brokers, the advice is about the clients for which it was not written. */

@@ -1,10 +1,10 @@
 import type { Words } from '../diagnosis/trials';
+import { lossCount } from '../partition/newLeader';
+import { outageCount } from './outcome';
+import type { Repair } from './repair';
 
 /** Each step needs a trial. A longer fix repeats one command for many topics or brokers. */
 const maxTriedSteps = 6;
-
-/** Such a step changes the cluster even if no partition needs the node, as with a third voter. */
-const bringsNodeBack = ([, , verb]: Words): boolean => verb === 'start' || verb === 'resume';
 
 /**
  * The steps of a fix are guessed from the state, so it is tried without each one, the last first.
@@ -17,8 +17,30 @@ export async function withoutIdleSteps<Fix extends { readonly commands: readonly
   let best = whole;
   if (whole.commands.length > maxTriedSteps) return whole;
   for (let index = whole.commands.length - 1; index >= 0 && best.commands.length > 1; index--) {
-    if (!bringsNodeBack(best.commands[index]!))
-      best = (await tryShorter(best.commands.toSpliced(index, 1), best)) ?? best;
+    best = (await tryShorter(best.commands.toSpliced(index, 1), best)) ?? best;
   }
   return best;
+}
+
+type TriedFix = Pick<Repair, 'price' | 'outcome' | 'newLeader'>;
+
+/**
+ * Whether a fix costs no more than another, and mends the named partitions as well. What else it mends does not count.
+ * @param isOutageOnly the problem is an outage, so a replica may stay out of sync
+ */
+export function servesAsWell(
+  one: TriedFix,
+  other: TriedFix,
+  named: ReadonlySet<string>,
+  isOutageOnly: boolean,
+): boolean {
+  const faultsOf = ({ price, outcome, newLeader }: TriedFix): readonly (number | undefined)[] => [
+    ...[price?.lostRecords, price?.offlinePartitions, newLeader && lossCount(newLeader), newLeader?.acknowledgedCount],
+    ...[outcome?.worse.length, outcome?.meanwhile?.length, outcome?.lessProtected.length],
+    ...[outcome?.deletedCopies?.records, outcome?.lostByWaiting?.records],
+    outageCount(outcome, named),
+    isOutageOnly ? 0 : outcome?.remaining.filter(({ partition }) => named.has(partition)).length,
+  ];
+  const limits = faultsOf(other);
+  return faultsOf(one).every((count = 0, index) => count <= (limits[index] ?? 0));
 }

@@ -1,10 +1,14 @@
-import { partitionText, type TopicPartition } from '../../../../base/protocol/topicPartition';
+import { parsePartitionName, partitionText, type TopicPartition } from '../../../../base/protocol/topicPartition';
 import { countPhrase, joinPhrases, type Phrase } from '../../../../base/text/phrase';
+import { findPartition } from '../../../../sim/model/findPartition';
 import { addedLosses } from '../../../../sim/model/lossesByEpoch';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { faultList, lastingFaults } from '../../../common/command/cluster/lastingFaults';
 import { comeToRest, isBusy } from '../../../common/command/cluster/waitOnCopy';
+import { obstaclesOf } from '../diagnosis/requestPath';
+import { suspectsFor } from '../diagnosis/suspects';
+import { partitionSymptom } from '../diagnosis/symptoms';
 import type { RunTrial, TrialChange, TrialStep } from '../diagnosis/trials';
 import {
   asTrouble,
@@ -33,6 +37,8 @@ export interface Outcome {
   readonly remaining: readonly Trouble[];
   /** The lasting troubles that the repair has caused. `remaining` does not list them. */
   readonly worse: readonly Trouble[];
+  /** What is then in the way of the first of them. Missing if there is none. */
+  readonly because?: readonly Phrase[];
   /** The outages that the repair causes between its commands. */
   readonly meanwhile?: readonly Trouble[];
   readonly lessProtected: readonly string[];
@@ -88,14 +94,42 @@ export function conditionOf(view: StoredCluster): Condition {
 /** The condition of a copy at rest. */
 export interface Aftermath extends Condition {
   readonly troublesSoon: Troubles;
+  /** The obstacles of each partition that is worse off than before the trial. */
+  readonly reasons?: ReadonlyMap<string, readonly Phrase[]>;
+}
+
+function reasonsOfWorse(
+  view: StoredCluster,
+  before: Troubles,
+  after: Troubles,
+): ReadonlyMap<string, readonly Phrase[]> {
+  const [byName, byState] = [new Map<string, readonly Phrase[]>(), new Map<string, readonly Phrase[]>()];
+  for (const [name, { kind }] of after) {
+    if (rankOf(kind) >= rankOf(before.get(name)?.kind)) continue;
+    const partition = findPartition(view, parsePartitionName(name)!)!;
+    const state = [partition.topic, kind, partition.leader, partition.replicas, partition.isr].join(' ');
+    if (!byState.has(state)) {
+      const [symptom] = partitionSymptom(view, [partition], [kind]);
+      const clauses = symptom ? obstaclesOf(view, symptom, suspectsFor(view, symptom)).clauses : [];
+      byState.set(
+        state,
+        clauses.map(({ text }) => text),
+      );
+    }
+    byName.set(name, byState.get(state)!);
+  }
+  return byName;
 }
 
 /** It moves the copy's clock. @param soonMs the cluster time by which a partition counts as recovered */
-export function aftermathOf(copy: ClusterSession, soonMs = copy.view.nowMs + longWaitMs): Aftermath {
+export function aftermathOf(copy: ClusterSession, before: Condition, soonMs = copy.view.nowMs + longWaitMs): Aftermath {
   copy.advance(Math.max(0, soonMs - copy.view.nowMs));
   const troublesSoon = copy.read(troublesIn);
   comeToRest(copy);
-  return { ...copy.read(conditionOf), troublesSoon };
+  return copy.read((view) => {
+    const condition = conditionOf(view);
+    return { ...condition, troublesSoon, reasons: reasonsOfWorse(view, before.troubles, condition.troubles) };
+  });
 }
 
 /** The condition of a copy after a fix has ended its symptom. */
@@ -179,8 +213,10 @@ export class Baseline {
     // A partition that fails already is no worse off for its applications.
     const isWorking = ({ partition }: Trouble) => !isOutage(now.troubles.get(partition)?.kind ?? '');
     const meanwhile = [...new Map(passing.filter(isWorking).map((each) => [each.partition, each])).values()];
+    const because = lasting.worse[0] && after.reasons?.get(lasting.worse[0].partition);
     const outcome: Outcome = {
       ...lasting,
+      ...(because && because.length > 0 && { because }),
       ...(meanwhile.length > 0 && { meanwhile }),
       ...(lostByWaiting && { lostByWaiting }),
       ...(copies && { deletedCopies: copies }),
@@ -218,9 +254,10 @@ export class Baseline {
   }
 }
 
-/** The number of partitions that still fail for applications. */
-export function outageCount(outcome: Outcome | undefined): number {
-  return outcome ? [...outcome.remaining, ...outcome.worse].filter(({ kind }) => isOutage(kind)).length : 0;
+/** The number of partitions that still fail for applications. @param named only these count */
+export function outageCount(outcome: Outcome | undefined, named?: ReadonlySet<string>): number {
+  const troubles = outcome ? [...outcome.remaining, ...outcome.worse] : [];
+  return troubles.filter(({ kind, partition }) => isOutage(kind) && (named?.has(partition) ?? true)).length;
 }
 
 const recordWords = ({ records, partitions }: RecordCount) =>
@@ -244,9 +281,10 @@ export function* repairLossTexts({ lostByWaiting, deletedCopies: copies }: Outco
 }
 
 /** What a fix does to partitions that work now. */
-export function* harmTexts({ meanwhile, worse }: Outcome): Iterable<Phrase> {
+export function* harmTexts({ meanwhile, worse, because }: Outcome): Iterable<Phrase> {
   if (meanwhile) yield ['Meanwhile: {0}.', troubleList(meanwhile)];
   if (worse.length > 0) yield ['Worse than before: {0}.', troubleList(worse)];
+  if (because) yield ['The reason then: {0}.', joinPhrases(because)!];
 }
 
 export function* protectionTexts({ lessProtected: names }: Outcome): Iterable<Phrase> {

@@ -12,6 +12,7 @@ import { servingBrokerIds } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { brokersPhrase } from '../../../../sim/story/basicEvents';
 import { reassignmentOf } from '../../../common/findings/reassignments';
+import { hasFewReplicas } from '../../../common/obstacles/blockedWrites';
 import { slowFollower } from '../../../common/obstacles/nodeObstacles';
 import { goneReplicas } from '../diagnosis/goneBrokers';
 import type { Words } from '../diagnosis/trials';
@@ -40,9 +41,6 @@ function withSameCause(
     .filter((each) => hasCause(each) && hasActiveLeader(view, each) && !reassignmentOf(each));
   return [first, ...others.sort(byRules((each) => each.topic !== first.topic))];
 }
-
-const hasFewReplicas = (view: StoredCluster, partition: Partition): boolean =>
-  partition.replicas.length < effectiveMinIsr(view, partition);
 
 /** The replicas on which a repair can count. */
 export const countedReplicas = (view: StoredCluster, partition: Partition): number =>

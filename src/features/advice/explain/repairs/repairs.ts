@@ -10,7 +10,7 @@ import type { ClusterView } from '../../../../sim/model/turn';
 import { suggestedServer } from '../../../common/command/hints/suggestedServer';
 import { creationSettings, fittingSettings } from '../../../common/findings/internalTopics';
 import type { OffsetProblem } from '../../../common/findings/offsetProblems';
-import { unreachableBroker } from '../cluster/broker';
+import { unreachableBroker } from '../../../views/description/reach';
 import type { Symptom } from '../diagnosis/symptoms';
 import { type TrialStep, type Words, writePlan } from '../diagnosis/trials';
 import {

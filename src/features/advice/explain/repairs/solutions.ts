@@ -5,8 +5,7 @@ import { findPartition } from '../../../../sim/model/findPartition';
 import { knowledgeOf } from '../../../../sim/model/knowledge';
 import { isConsideredAlive, isDownWithSession, isHeartbeating, servingBrokerIds } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
-import { isZooKeeperEmptied } from '../../../../sim/model/zooKeeperState';
-import { zooKeeperReturn } from '../../../../sim/story/zooKeeperFailure';
+import { zooKeeperFailureOf, zooKeeperReturn } from '../../../../sim/story/zooKeeperFailure';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { causeOfLastElection } from '../../../common/checks/reasons';
 import { waitOnCopy } from '../../../common/command/cluster/waitOnCopy';
@@ -14,7 +13,7 @@ import { suggestedAddress } from '../../../common/command/hints/suggestedServer'
 import type { RunTrial, Words } from '../diagnosis/trials';
 import { lossCount, type NewLeader, type NextLeader, noLostRecords } from '../partition/newLeader';
 import { addressForElection, electionCommand, leaderCandidates, longWaitMs } from '../partition/nextLeader';
-import { withoutIdleSteps } from './idleSteps';
+import { servesAsWell, withoutIdleSteps } from './idleSteps';
 import { aftermathOf, type Baseline, outageCount, tryFix } from './outcome';
 import { replicaReplacement } from './reassignmentPlans';
 import { lostSince, type RecordsBefore, risksOf } from './recordsAtRisk';
@@ -143,8 +142,8 @@ export function waitForLeader(
       partition !== undefined &&
       accepts(partition.leader) &&
       hasActiveLeader(session.view, partition) &&
-      // An emptied ZooKeeper gives no broker a session, but cannot replace a leader either.
-      (keepsSession(session.view.node(partition.leader)!) || isZooKeeperEmptied(session.view))
+      // A failed ZooKeeper gives no broker a session, but cannot replace a leader either.
+      (keepsSession(session.view.node(partition.leader)!) || zooKeeperFailureOf(session.view) !== undefined)
     );
   };
   const isLeaderless = () => !hasActiveLeader(session.view, findPartition(session.view, name)!);
@@ -172,6 +171,7 @@ export function needsNoCommand(leader: number, next: NextLeader | null): boolean
 /**
  * The repairs that give a partition a leader again, each tried on a copy of the cluster.
  * @param next what happens without a command. A solution must save records, or bring a leader sooner at the same price
+ * @param named see `namedPartitions`
  */
 export async function leaderRepairs(
   runTrial: RunTrial,
@@ -189,6 +189,7 @@ export async function leaderRepairs(
   }: SolutionPlan,
   next: NextLeader | null,
   baseline: Baseline,
+  named: ReadonlySet<string>,
 ): Promise<readonly Solution[]> {
   const isLongWait = next !== null && next.atMs - nowMs >= longWaitMs;
   if (needsNoCommand(partition.leader, next) && !isLongWait) return [];
@@ -196,7 +197,11 @@ export async function leaderRepairs(
     const typedAtMs = copy.view.nowMs;
     const elected = waitForLeader(copy, partition, records);
     return (
-      elected && { ...elected, waitMs: elected.atMs - typedAtMs, after: aftermathOf(copy, elected.atMs + longWaitMs) }
+      elected && {
+        ...elected,
+        waitMs: elected.atMs - typedAtMs,
+        after: aftermathOf(copy, baseline.now, elected.atMs + longWaitMs),
+      }
     );
   };
   const attempt = async (
@@ -233,7 +238,8 @@ export async function leaderRepairs(
   const shortened = (whole: Solution): Promise<Solution> =>
     withoutIdleSteps(whole, async (commands, best) => {
       const shorter = await attempt(commands.some(isElection) ? 'unclean-election' : 'restore', commands);
-      const doesAsMuch = shorter && resultOf(shorter) === resultOf(best) && shorter.waitMs <= best.waitMs;
+      const doesAsMuch =
+        shorter && servesAsWell(shorter, best, named, /* isOutageOnly */ true) && shorter.waitMs <= best.waitMs;
       return doesAsMuch ? shorter : undefined;
     });
   /** The brokers that were stopped for an election return, if the leader is there and no record depends on them. */
@@ -252,12 +258,13 @@ export async function leaderRepairs(
     if (solution && lossOf(solution) < lossToBeat) returned.set(parts, await shortened(solution));
   }
   const found = [...returned.values()];
-  // One broker may give this partition a leader, while others need the rest too.
+  // One broker may give this partition a leader, while others with the same obstacles need the rest too.
   const all = returns.at(-1)!;
-  if (found.length > 0 && !returned.has(all.parts) && found.every(({ outcome }) => outageCount(outcome) > 0)) {
+  if (found.length > 0 && !returned.has(all.parts) && found.every(({ outcome }) => outageCount(outcome, named) > 0)) {
     const whole = await attempt('restore', all.commands);
-    const fewestLeft = Math.min(...found.map(({ outcome }) => outageCount(outcome)));
-    if (whole && lossOf(whole) === 0 && outageCount(whole.outcome) < fewestLeft) found.push(await shortened(whole));
+    const fewestLeft = Math.min(...found.map(({ outcome }) => outageCount(outcome, named)));
+    if (whole && lossOf(whole) === 0 && outageCount(whole.outcome, named) < fewestLeft)
+      found.push(await shortened(whole));
   }
   const elected = election && (await attempt('unclean-election', election));
   const isQuorum = (parts: readonly Part[]) => parts.every((part) => votingReplicas.includes(part));
@@ -281,7 +288,6 @@ export async function leaderRepairs(
 }
 
 const isElection = ([name]: Words): boolean => name === 'kafka-leader-election';
-const resultOf = ({ newLeader, price, outcome }: Solution): string => JSON.stringify([newLeader, price, outcome]);
 const recordsOf = ({ newLeader, price, outcome }: Solution): string =>
   JSON.stringify([newLeader, price?.lostRecords, outcome?.deletedCopies]);
 

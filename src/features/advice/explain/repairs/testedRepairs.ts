@@ -1,11 +1,13 @@
 import { joinPhrases } from '../../../../base/text/phrase';
 import type { Suspect } from '../diagnosis/suspects';
 import type { SymptomCase } from '../diagnosis/symptomCase';
+import { namedPartitions } from '../diagnosis/symptoms';
 import type { SymptomTrials } from '../diagnosis/symptomTrials';
 import type { Words } from '../diagnosis/trials';
+import { isOutage } from '../diagnosis/troubles';
 import { longWaitMs } from '../partition/nextLeader';
 import type { Damage } from './damage';
-import { withoutIdleSteps } from './idleSteps';
+import { servesAsWell, withoutIdleSteps } from './idleSteps';
 import type { AfterFix } from './outcome';
 import type { Repair } from './repair';
 import { commandsOf, trialStepsOf } from './repairSteps';
@@ -112,12 +114,13 @@ async function testOther(
 function shortened(trials: SymptomTrials, whole: Repair): Promise<Repair> {
   // Without an outcome, a step may mend what no trial compares.
   if (!trials.letsTimePass) return Promise.resolve(whole);
-  const resultOf = ({ price, outcome }: Pick<Repair, 'price' | 'outcome'>): string =>
-    JSON.stringify([price, { ...outcome, faults: undefined }]);
+  const { symptom } = trials.known;
+  const named = namedPartitions(symptom);
   return withoutIdleSteps(whole, async (commands, best) => {
     const after = await trials.aftermath(stepsWithPlan({ ...best, commands }));
     const shorter = after && { ...best, commands, ...(await judged(trials, after)), isSafe: best.isSafe };
-    const doesAsMuch = shorter && resultOf(shorter) === resultOf(best) && after.waitMs - best.waitMs! < longWaitMs;
+    const doesAsMuch =
+      shorter && servesAsWell(shorter, best, named, isOutage(symptom.kind)) && after.waitMs - best.waitMs! < longWaitMs;
     return doesAsMuch ? shorter : undefined;
   });
 }

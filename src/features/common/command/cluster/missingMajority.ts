@@ -16,6 +16,6 @@ function reasonIn(view: ClusterView): Message {
   const running = all.filter(({ process }) => process === 'running');
   if (unelectableVoters(view).length > 0) return ['no running controller has controller.quorum.voters'];
   if (isMajority(running)) return ['too few controllers reach each other for a majority'];
-  if (isMajority(all.filter(hasProcess))) return ['a majority needs a controller that is frozen'];
+  if (isMajority(all.filter(hasProcess))) return ['a majority needs a controller that is paused'];
   return ['too few controllers are running for a majority'];
 }

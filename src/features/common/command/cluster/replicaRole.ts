@@ -1,7 +1,7 @@
 import type { Phrase } from '../../../../base/text/phrase';
 import { isFetching, isFetchingFrom } from '../../../../sim/log/replication';
 import { isCatchingUp } from '../../../../sim/model/catchUp';
-import { noLeader, type Partition } from '../../../../sim/model/cluster';
+import type { Partition } from '../../../../sim/model/cluster';
 import { isCopying } from '../../../../sim/model/copyRate';
 import { isLinked, roundTripMs } from '../../../../sim/model/linkedNodes';
 import type { ClusterView } from '../../../../sim/model/turn';
@@ -22,25 +22,7 @@ export function replicaRole(view: ClusterView, partition: Partition, id: number)
     : ['{0}, slow', syncState];
 }
 
-const processWords = { stopped: 'stopped', killed: 'killed', paused: 'frozen' } as const;
-
-/** Like `replicaRole`, but it says why a broker is down, and gives no reason that only follows from another one. */
-export function drawnRole(view: ClusterView, partition: Partition, id: number): Phrase {
-  const { leader, isr } = partition;
-  // With ZooKeeper, a list of replicas can contain a broker that never existed.
-  const process = view.node(id)?.process ?? 'stopped';
-  const role: Phrase = id === leader ? ['leader'] : syncStateOf(partition, id);
-  if (process !== 'running') {
-    const state: Phrase = [processWords[process]];
-    return isr.includes(id) ? ['{0}, {1}', role, state] : state;
-  }
-  if (view.isOffline(partition, id)) return ['{0}, {1}', role, ['disk failed']];
-  if (!isFetching(view, id)) return ['{0}, {1}', role, ['not joined']];
-  const hasNothingToFetch = leader === noLeader && view.partitionKnownTo(id, partition)?.leader !== id;
-  return hasNothingToFetch ? role : replicaRole(view, partition, id);
-}
-
-function syncStateOf({ isr, elr }: Partition, id: number): Phrase {
+export function syncStateOf({ isr, elr }: Partition, id: number): Phrase {
   if (isr.includes(id)) return ['in sync'];
   return [elr.includes(id) ? 'eligible (ELR)' : 'out of sync'];
 }

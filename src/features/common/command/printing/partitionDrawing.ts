@@ -9,7 +9,7 @@ import { isOpenToClients } from '../../../../sim/model/linkedNodes';
 import { emptyLog, type ReplicaLog } from '../../../../sim/model/log';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { hangingFollowers } from '../../obstacles/blockedWrites';
-import { drawnRole } from '../cluster/replicaRole';
+import { replicaState } from '../cluster/replicaState';
 import type { Canvas } from './canvas';
 import { recordText } from './recordText';
 
@@ -96,11 +96,10 @@ export function partitionDrawing(
 
 /** A replica in sync is green, one at risk is yellow, and one that fails is red. The leader is bold. */
 function paintedRole(view: StoredCluster, partition: Partition, id: number, { paint, translate }: Canvas): string {
-  const role = drawnRole(view, partition, id);
   const isLeader = id === partition.leader;
   const runs = isFetching(view, id) && !view.isOffline(partition, id);
   const isCutOff = runs && isLeader && !isOpenToClients(view, id);
-  const [text, works] = [translate(isCutOff ? ['{0}, {1}', role, ['unreachable']] : role), runs && !isCutOff];
+  const [text, works] = [translate(replicaState(view, partition, id)), runs && !isCutOff];
   const keepsUp = isLeader || (partition.isr.includes(id) && !hangingFollowers(view, partition).includes(id));
   const colour = keepsUp ? paint.good : paint.warning;
   const painted = (works ? colour : paint.bad)(text);

@@ -13,8 +13,13 @@ const promptRows = 2;
 export const lessonRows = 24;
 
 /** Infinite unless a terminal reports its size. */
+export function windowRows(context: CliContext): number {
+  return (context.streams.isTerminal(1) && currentHost().terminal.rows) || Number.POSITIVE_INFINITY;
+}
+
+/** The height for which a view is laid out. */
 export function screenRows(context: CliContext): number {
-  const rows = (context.streams.isTerminal(1) && currentHost().terminal.rows) || Number.POSITIVE_INFINITY;
+  const rows = windowRows(context);
   // The page's terminal is low, and a view that fits it may lack what the guide asks about.
   return isBesideGuide(context) && !isFreePlay(context.streams) ? Math.max(rows, lessonRows) : rows;
 }

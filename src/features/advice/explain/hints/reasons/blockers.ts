@@ -31,7 +31,7 @@ export const firstOf = (...lists: readonly Blockers[]): Blockers => lists.find((
 const wordings: Wordings = {
   'never-started': causeText,
   'not-running': (view, obstacle) => failedStartCause(view, obstacle) ?? endOfProcess(view, obstacle),
-  frozen: (view, { nodes: [id] }) => ['{0} is frozen', nodeName(view, id!)],
+  frozen: (view, { nodes: [id] }) => ['{0} is paused', nodeName(view, id!)],
   'full-disk': causeText,
 };
 

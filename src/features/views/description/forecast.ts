@@ -1,0 +1,160 @@
+import { partitionText } from '../../../base/protocol/topicPartition';
+import { ClusterFileError } from '../../../host/files/fileErrors';
+import { inScratchFolder } from '../../../host/files/scratchFolder';
+import { join } from '../../../host/paths';
+import type { ClusterNode } from '../../../sim/model/cluster';
+import { noLeader } from '../../../sim/model/cluster';
+import type { LossesByEpoch } from '../../../sim/model/lossesByEpoch';
+import { addedLosses, highestLosses } from '../../../sim/model/lossesByEpoch';
+import type { StoredCluster } from '../../../sim/model/storedCluster';
+import { cancelActions } from '../../../sim/operations/schedule';
+import { dueEvents } from '../../../sim/timers/dueEvents';
+import { copyForTrial } from '../../../storage/files/savedClusters';
+import type { ClusterSession } from '../../../storage/sessions/clusterSession';
+import { isReplayed } from '../../../storage/sessions/openSessions';
+import { byPartitionName } from '../../common/command/cluster/partitionKeys';
+import { allowsQuickTrial } from '../../common/command/cluster/trialLimit';
+import { waitOnCopy } from '../../common/command/cluster/waitOnCopy';
+import type { CliContext } from '../../common/command/context';
+import { causeOf } from '../../common/command/context';
+import { isUnreachable } from '../../common/findings/brokers';
+import { nodeObstacle } from '../../common/obstacles/nodeObstacles';
+import type { AlikePartitions } from './description';
+import { describePartitions } from './description';
+import type { PartitionEffect } from './effect';
+import { fails } from './effect';
+
+// What happens if nobody acts. No rule predicts it: the clock moves on a copy of the cluster.
+
+/** A change of one partition. */
+export interface ComingChange extends Pick<AlikePartitions, 'topic' | 'numbers'> {
+  /** Cluster time, ms. */
+  readonly atMs: number;
+  /** Missing if it only loses records. */
+  readonly effects?: { readonly before: PartitionEffect; readonly after: PartitionEffect };
+  /** Set if a broker is elected at that time. */
+  readonly election?: { readonly leader: number; readonly isUnclean: boolean };
+  /** The acknowledged records that it loses at that time. */
+  readonly lostRecords: number;
+}
+
+export interface Forecast {
+  /** For each partition: its next change, its next failure after that, and its losses. The earliest comes first. */
+  readonly changes: readonly ComingChange[];
+  /** The cluster time (ms) after which nothing is known. Missing if the cluster has come to rest. */
+  readonly knownUntilMs?: number;
+}
+
+export const noChange: Forecast = { changes: [] };
+
+/** A throttled copy or a load changes the cluster for hours, and `status` must stay quick. */
+const maxSteps = 40;
+
+/** It needs a copy only if the cluster has a trouble, and a timer that can change it. */
+export async function forecastOf(context: CliContext, path = context.path): Promise<Forecast> {
+  // Nobody reads the screens of a replay.
+  if (isReplayed()) return noChange;
+  const { nowMs, mayChange, canTry } = context.withCluster(path, (session) =>
+    session.read((view) => {
+      const mayChange = hasChangingTimer(view) && hasTrouble(view);
+      return { nowMs: view.nowMs, mayChange, canTry: mayChange && allowsQuickTrial(view, path) };
+    }),
+  );
+  if (!mayChange) return noChange;
+  const unknown: Forecast = { changes: [], knownUntilMs: nowMs };
+  if (!canTry) return unknown;
+  try {
+    return await inScratchFolder('trial', async (folder) => {
+      const copyPath = join(folder, 'forecast.db');
+      copyForTrial(path, copyPath);
+      return context.withCluster(copyPath, (copy) => {
+        // The forecast is about the present state, like the trials of the fixes.
+        if (copy.view.scheduledActions().length > 0) copy.change(causeOf(context), cancelActions);
+        return watchCopy(copy);
+      });
+    });
+  } catch (error) {
+    if (error instanceof ClusterFileError) return unknown;
+    throw error;
+  }
+}
+
+function hasTrouble(view: StoredCluster): boolean {
+  const isUnwell = (node: ClusterNode): boolean =>
+    nodeObstacle(view, node.id) !== undefined || isUnreachable(view, node);
+  if (view.faults().length > 0 || !view.controller.isAvailable(view) || view.nodes().some(isUnwell)) return true;
+  return describePartitions(view).some(({ effect }) => effect !== 'healthy');
+}
+
+/** Most periodic timers, such as that of retention, change no leader and no ISR. */
+function hasChangingTimer(view: StoredCluster): boolean {
+  const awaitsPreferred = ({ leader, replicas: [first], isr }: AlikePartitions): boolean =>
+    leader !== first && isr.includes(first!);
+  return dueEvents(view, view.nowMs).some(({ atMs, cause, periodic }) => {
+    if (!Number.isFinite(atMs) || cause.rule === 'scheduled' || cause.rule === 'time-passed') return false;
+    if (cause.rule === 'leader-imbalance-check') return describePartitions(view).some(awaitsPreferred);
+    return periodic !== true || cause.rule === 'load';
+  });
+}
+
+type State = Pick<AlikePartitions, 'topic' | 'effect' | 'leader'> & { readonly partition: number };
+
+function statesIn(view: StoredCluster): ReadonlyMap<string, State> {
+  const states = new Map<string, State>();
+  for (const { topic, numbers, effect, leader } of describePartitions(view)) {
+    for (const partition of numbers) states.set(`${topic}-${partition}`, { topic, partition, effect, leader });
+  }
+  return states;
+}
+
+const lossesIn = (view: StoredCluster): LossesByEpoch => byPartitionName(view, view.ledger.lossesByEpoch());
+
+function uncleanlyElected(view: StoredCluster, firstOffset: number): ReadonlySet<string> {
+  const names = new Set<string>();
+  for (const { record } of view.past.records({ type: 'PartitionChangeRecord', firstOffset })) {
+    if (record.type !== 'PartitionChangeRecord' || !record.unclean) continue;
+    const partition = view.partitionById(record.topicId, record.partitionId);
+    if (partition) names.add(partitionText(partition));
+  }
+  return names;
+}
+
+function watchCopy(copy: ClusterSession): Forecast {
+  const { view } = copy;
+  const changes: ComingChange[] = [];
+  const [changed, failed] = [new Set<string>(), new Set<string>()];
+  let [states, losses] = [statesIn(view), lossesIn(view)];
+  for (let step = 0; step < maxSteps; step++) {
+    const firstOffset = view.past.nextOffset();
+    if (!hasChangingTimer(view) || !waitOnCopy(copy, () => view.past.nextOffset() > firstOffset)) return { changes };
+    // Further timers may be due at the same instant.
+    copy.advance(0);
+    const [newStates, newLosses, unclean] = [statesIn(view), lossesIn(view), uncleanlyElected(view, firstOffset)];
+    const lostCounts = addedLosses(losses, newLosses);
+    for (const [name, { topic, partition, effect, leader }] of newStates) {
+      const before = states.get(name);
+      if (!before) continue;
+      const isNew = effect !== before.effect;
+      const isTold = isNew && (!changed.has(name) || (fails(effect) && !failed.has(name)));
+      const lostRecords = lostCounts.get(name) ?? 0;
+      if (!isTold && lostRecords === 0) continue;
+      if (isTold) changed.add(name);
+      if (isTold && fails(effect)) failed.add(name);
+      const isElected = leader !== before.leader && leader !== noLeader;
+      changes.push({
+        topic,
+        numbers: [partition],
+        atMs: view.nowMs,
+        ...(isTold && { effects: { before: before.effect, after: effect } }),
+        ...(isElected && { election: { leader, isUnclean: unclean.has(name) } }),
+        lostRecords,
+      });
+    }
+    [states, losses] = [newStates, highestLosses(losses, newLosses)];
+  }
+  return { changes, knownUntilMs: view.nowMs };
+}
+
+/** The changes that make requests fail, or that lose records. */
+export const isHarmful = ({ effects, lostRecords }: ComingChange): boolean =>
+  lostRecords > 0 || (effects !== undefined && fails(effects.after));
