@@ -158,7 +158,8 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   ],
   'features/otherClusters/copies': [...forCommands, 'features/common/wire/brokerConnection'],
 
-  'features/views/changes': forCommands,
+  'features/views/changes': [...forCommands, 'features/views/description'],
+  'features/views/description': [...forCommands, 'features/otherClusters/composeAdvice'],
   'features/views/events': [...forCommands, 'features/views/status'],
   'features/views/ledger': [...forCommands, 'features/views/status'],
   'features/views/logs': forCommands,
@@ -179,9 +180,9 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'features/views/picture/cspHeader',
   ],
   'features/views/replication': forCommands,
-  'features/views/status': [...forCommands, 'features/otherClusters/composeAdvice'],
+  'features/views/status': [...forCommands, 'features/views/description', 'features/otherClusters/composeAdvice'],
   'features/views/verify': forCommands,
-  'features/views/watch': [...forCommands, 'features/views/status'],
+  'features/views/watch': [...forCommands, 'features/views/description', 'features/views/status'],
 
   'features/operations/clock': [...forCommands, 'features/views/status'],
   'features/operations/docker': [
@@ -210,6 +211,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     ...forCommands,
     'features/operations/faults/schedule',
     'features/otherClusters/composeAdvice',
+    'features/views/description',
     'features/views/status',
     'kafka/clients/exceptionFacts',
     'kafka/tools/run-class/versions',

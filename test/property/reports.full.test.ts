@@ -90,14 +90,14 @@ describe('the judges find known faults of the report', () => {
 
 describe('the judges find known faults of status and the ledger', () => {
   test.each([
-    ['kafka-configs --alter --topic b --add-config max.message.bytes=10', /^Refusing all writes, .* 10 bytes: b-0\.$/m],
+    ['kafka-configs --alter --topic b --add-config max.message.bytes=10', /^b-0 refuses every record as too large\.$/m],
     ['fault fill-disk 2', /^Fault: full-disk 2/m],
-  ])('"no problems" after %s', async (step, problem) => {
+  ])('"healthy" after %s', async (step, problem) => {
     const scene = await lastSceneIn(play(step));
     const shown = await scene.now.shown('kafka-lab status');
-    expect([shown.includes('no problems'), shown]).toEqual([false, expect.stringMatching(problem)]);
-    expect(await faultsIn(outputs.status, scene, '2 topics, 2 partitions: no problems')).toEqual([
-      'false: : no problems',
+    expect([shown.includes('healthy'), shown]).toEqual([false, expect.stringMatching(problem)]);
+    expect(await faultsIn(outputs.status, scene, 'All 2 partitions are healthy.')).toEqual([
+      'false: All 2 partitions are healthy',
     ]);
   });
 
@@ -106,8 +106,8 @@ describe('the judges find known faults of status and the ledger', () => {
     expect(await stale!.now.shown('kafka-lab status')).toContain('Broker 2 still acts as the leader of c-0, although');
     const twoLeaders = 'Two leaders: broker 2 still leads c-0, because it does not know about the election';
     expect(await faultsIn(outputs.status, stale!, twoLeaders)).toEqual([`false: ${twoLeaders}`]);
-    expect(await cutOff!.now.shown('kafka-lab status')).toContain('14 partitions: 1 offline');
-    expect(await faultsIn(outputs.status, cutOff!, '14 offline')).toEqual(['false: 14 offline']);
+    const allOffline = 'a-0 and a-1 have no leader, so their producers and consumers wait.';
+    expect(await faultsIn(outputs.status, cutOff!, allOffline)).toEqual([`false: ${allOffline}`]);
   });
 
   test('a loss that the ledger denies, and a follower that is said to have kept up', async () => {
@@ -128,8 +128,7 @@ describe('the judges find known faults of status and the ledger', () => {
       'Consumer groups cannot read.',
       'Transactions cannot start.',
       'Groups whose commits fail or wait: g.',
-      'Broker 2 does not answer, but is in the ISR of 0 partitions. So writes with acks=all wait. ',
-      'Broker 3 does not fetch, but is in the ISR of 2 partitions. Writes with acks=all wait until it leaves the ISR.',
+      'b-0 delays writes with acks=all, and consumers get nothing new.',
     ];
     for (const line of lines) expect(await faultsIn(outputs.status, scene, line)).toEqual([`false: ${line.trim()}`]);
   });
@@ -139,7 +138,7 @@ describe('the judges find known faults of explain', () => {
   test.each([
     {
       steps: 'fault delay 2 clients 1m; explain',
-      wrong: 'kafka-lab finds nothing that fails now.',
+      wrong: 'All 2 partitions are healthy',
       right: /b-0 does not answer.*The link between broker 2 and the clients is slow/s,
     },
     {

@@ -2,6 +2,7 @@ import { toBytes, toText } from '../../../src/base/bytes';
 import { partitionOfKey } from '../../../src/base/jvm/murmur2';
 import { partitionText, type TopicPartition } from '../../../src/base/protocol/topicPartition';
 import type { Effect } from '../../../src/features/common/findings/effects';
+import { type Forecast, forecastOf } from '../../../src/features/views/description/forecast';
 import type { ClusterOverview } from '../../../src/features/views/status/overview';
 import { leaderLog } from '../../../src/sim/log/read';
 import { hasActiveLeader } from '../../../src/sim/log/replication';
@@ -72,6 +73,21 @@ export class Probe {
 
   read<T>(action: (view: StoredCluster) => T): T {
     return this.lab.withSession((session) => session.read(action));
+  }
+
+  forecast(): Promise<Forecast> {
+    return this.lab.withContext((context) => forecastOf(context));
+  }
+
+  /** Moves the clock from change to change, and calls `look` after each instant with a change. */
+  followChanges(look: (view: StoredCluster) => void): void {
+    this.lab.withSession((session) => {
+      const endMs = session.view.nowMs + longWaitMs;
+      while (session.view.nowMs < endMs && session.advanceUntilChange(endMs - session.view.nowMs)) {
+        session.advance(0);
+        session.read(look);
+      }
+    });
   }
 
   get nowMs(): number {
@@ -197,7 +213,7 @@ export class Probe {
     return (await this.run([command, ...settings].join(' --producer-property '), `${key}\tprobe\n`)).exitCode === 0;
   }
 
-  private target(broker = this.state().leader): string {
+  target(broker = this.state().leader): string {
     return `--bootstrap-server ${addressOf(broker)} --topic ${this.partition.topic}`;
   }
 }

@@ -62,3 +62,11 @@ export async function transacts(now: Moment, id = 'probe'): Promise<boolean> {
   const then = await now.after(`kafka-lab produce ${now.partitions[0]?.topic ?? 'new'} probe --transactional-id ${id}`);
   return then.result.exitCode === 0 && then.nowMs - now.nowMs < 2000;
 }
+
+/** Whether a record that is acknowledged with acks=1 stays above the high watermark. */
+export async function hidesNewRecord(now: Moment, partition: Partition): Promise<boolean | undefined> {
+  if (partition.topic.startsWith('__')) return undefined;
+  const then = await now.after(`kafka-lab produce ${partition.topic} probe --partition ${partition.number} --acks 1`);
+  const log = leaderLog(then.partition(partition.name));
+  return then.result.exitCode === 0 && then.nowMs === now.nowMs ? log!.highWatermark < log!.endOffset : undefined;
+}

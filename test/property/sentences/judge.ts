@@ -26,12 +26,15 @@ export interface Statement {
   readonly subject?: string | undefined;
   /** Those of the fix that the line is about. */
   readonly commands?: readonly string[];
+  /** The topic or the partition that the user has asked about. */
+  readonly about?: string;
 }
 
 export interface Hearing extends Scene {
   readonly line: string;
   readonly subject: string;
   readonly commands: readonly string[];
+  readonly about: string;
   /** All lines of this output. */
   readonly lines: readonly string[];
 }
@@ -81,7 +84,10 @@ export interface Output {
 export const claim = (kind: ClaimKind): string => `property/claims tests that ${kind}`;
 
 /** The search only reads this kind, so that the plays must produce it. The named judge tries its data on a copy. */
-export function judgedBy(_name: ClaimKind | 'property/mixed', ...values: Value<unknown>[]): Judge {
+export function judgedBy(
+  _name: ClaimKind | 'property/mixed' | 'property/omissions',
+  ...values: Value<unknown>[]
+): Judge {
   return judge(values, () => true);
 }
 
@@ -105,7 +111,7 @@ export class Court {
   async faultsOf(statements: readonly Statement[], scene: Scene): Promise<string[]> {
     const faults: string[] = [];
     const lines = statements.map(({ text }) => text);
-    for (const { text: line, subject = '', commands = [] } of statements) {
+    for (const { text: line, subject = '', commands = [], about = '' } of statements) {
       for (let at = 0; at < line.length; ) {
         const found = this.longestAt(line, at);
         if (!found && !' ,;:.'.includes(line[at]!)) {
@@ -115,7 +121,7 @@ export class Court {
         at += found?.text.length ?? 1;
         if (!found) continue;
         const values = found.values.map(({ read }, index) => read(found.texts[index] ?? ''));
-        const verdict = await found.holds({ ...scene, line, subject, commands, lines }, ...(values as never[]));
+        const verdict = await found.holds({ ...scene, line, subject, commands, about, lines }, ...(values as never[]));
         if (verdict === false) faults.push(`false: ${found.text.trim()}`);
         if (verdict === undefined) continue;
         this.decided.add(found.kind);

@@ -166,7 +166,7 @@ export const ledger: Output = {
       const overtaken = await overtakenValues(hearing.now, `${topicOf(hearing)}-0`);
       return overtaken && overtaken.length === count;
     }),
-    'the frozen leader never read it': droppedWhen((moment) =>
+    'the paused leader never read it': droppedWhen((moment) =>
       moment.brokers.some(({ process }) => process === 'paused'),
     ),
     'broker {0} was not running': droppedWhen((moment, id) => !runs(moment.node(id))),

@@ -14,7 +14,7 @@ const isUnreachable = (...processes: string[]) =>
 /** The report and `status` print these. */
 export const zooKeeperJudges: Judges = {
   'ZooKeeper is down': isUnreachable('stopped', 'killed'),
-  'ZooKeeper is frozen': isUnreachable('paused'),
+  'ZooKeeper is paused': isUnreachable('paused'),
   'ZooKeeper has lost its data': judge([], async ({ now }) => !/\[\d/.test((await listBrokers(now)).out)),
   '{0}. Running leaders go on, but no leader, ISR or topic can change.': judge([otherSentence], async ({ now }) => {
     const led = now.partitions.find(({ leader }) => leader !== null && now.node(leader).state === 'alive');

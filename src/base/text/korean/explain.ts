@@ -234,7 +234,6 @@ export const explainSentences = {
   'there is no other replica that could take over': '리더를 넘겨받을 다른 레플리카가 없음',
   'after a crash, {0} must leave the ELR, so a clean election waits for {1}':
     '비정상 종료된 {0}{은/는} ELR에서 빠지므로 클린 선출은 {1}{을/를} 기다림',
-  'unclean elections are on': '언클린 선출은 켜져 있음',
   'unclean elections are off': '언클린 선출은 꺼져 있음',
   '{0} run, but are not in sync, and {1}': '{0}{은/는} 모두 실행 중이지만 ISR에 없고, {1}',
   '{0} runs, but is not in sync, and {1}': '{0}{은/는} 실행 중이지만 ISR에 없고, {1}',
@@ -246,9 +245,6 @@ export const explainSentences = {
   '{0} does not answer, so its producers and consumers wait.':
     '{0}{이/가} 응답하지 않아 프로듀서와 컨슈머가 기다립니다.',
   '{0} has no leader, so its producers and consumers wait.': '{0}에 리더가 없어 프로듀서와 컨슈머가 기다립니다.',
-  '{0} refuses writes with acks=all.': '{0}{이/가} acks=all 쓰기를 거부합니다.',
-  'Writes to {0} with acks=all wait.': '{0}에 대한 acks=all 쓰기가 대기합니다.',
-  '{0} has only {1} of {2} replicas in sync.': '{0}의 레플리카 {2}개 중 {1}개만 ISR에 있습니다.',
   'no leader': '리더 없음',
   'leader does not answer': '리더 응답 없음',
   'acks=all fails or waits': 'acks=all 실패 또는 대기',
@@ -259,9 +255,6 @@ export const explainSentences = {
   Why: '이유',
   Also: '그 밖에',
   'In all, this affects: {0}.': '전체 영향: {0}.',
-  'Without a fix: broker {0} leads in {1}': '그대로 두면: {1} 뒤에 브로커 {0}{이/가} 리더가 됨',
-  'Without a fix: it ends in {0}': '그대로 두면: {0} 뒤에 끝남',
-  'Without a fix: it leads again in {0}': '그대로 두면: {0} 뒤에 다시 리더가 됨',
   'It does not end by itself.': '저절로 끝나지 않습니다.',
   'Its commands are long. See them: {0}': '명령이 깁니다. 전체 보기: {0}',
   'Fix that loses {0}: {1}': '유실이 있는 해결 방법({0} 유실): {1}',
@@ -285,10 +278,7 @@ export const explainSentences = {
   'The preferred leader runs, but does not lead {0}.': '선호 리더가 실행 중이지만 리더가 아닙니다: {0}.',
   'History and other fixes: {0}': '이력과 다른 해결 방법: {0}',
   'The last command and its effects: {0}': '마지막 명령과 그 영향: {0}',
-  'Every partition of {0} has a leader and a full ISR.':
-    '{0}의 모든 파티션에 리더가 있고, 모든 레플리카가 ISR에 있습니다.',
   'Settings, replicas and other fixes: {0}': '설정, 레플리카, 다른 해결 방법: {0}',
-  '{0} has a leader and a full ISR.': '{0}에 리더가 있고, 모든 레플리카가 ISR에 있습니다.',
   'History, disks and other fixes: {0}': '이력, 디스크, 다른 해결 방법: {0}',
   'Who can lead:': '리더가 될 수 있는 브로커:',
   'Careful: broker {0} lacks {1} ({2}), and may lead when it returns.':

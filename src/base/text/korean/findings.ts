@@ -171,8 +171,6 @@ export const findingSentences = {
     '{0} 복제 계수({2})가 최솟값({3})보다 작아서 {1}에 쓸 수 없습니다.',
   'The groups in {0} cannot join or commit.': '{0}에 속한 그룹은 조인도 커밋도 할 수 없습니다.',
   'The transactions in {0} cannot start or end.': '{0}에 속한 트랜잭션은 시작하거나 끝낼 수 없습니다.',
-  'Broker {0} answers clients, but a cut link blocks its heartbeats. {1}':
-    '브로커 {0}{은/는} 클라이언트에는 응답하지만, 링크가 끊겨서 하트비트가 전달되지 않습니다. {1}',
   'The text names only dead brokers, but one has answered. kafka-lab assumes a running broker {0}.':
     '출력에는 죽은 브로커만 나오지만 응답한 브로커가 있었습니다. 브로커 {0}{이/가} 실행 중이라고 가정합니다.',
   '{0} replicas need as many brokers, but the cluster has {1}.':
@@ -185,7 +183,6 @@ export const findingSentences = {
   '{0}. A group with this name cannot join now. {1}': '{0}. 지금은 이 이름의 그룹이 조인할 수 없습니다. {1}',
   '{0}. It runs, but has no majority: nothing can change until a controller is elected':
     '{0}. 실행 중이지만 과반수가 없어서, 컨트롤러가 선출될 때까지 아무것도 바꿀 수 없습니다',
-  'The leader of {0} refuses every record as too large.': '{0}의 리더가 모든 레코드를 너무 크다는 이유로 거부합니다.',
   'no batch fits into {0}': '어떤 배치도 한도({0})보다 작을 수 없음',
 
   // Retention and compaction.
@@ -225,7 +222,6 @@ export const findingSentences = {
   'Its own settings:': '토픽에 지정한 설정:',
   "It has no settings of its own, so the brokers' values apply.":
     '토픽에 지정한 설정이 없어서 브로커의 값이 적용됩니다.',
-  'Every partition has a leader and a full ISR.': '모든 파티션에 리더가 있고, 모든 레플리카가 ISR에 있습니다.',
   'Replicas:': '레플리카:',
   'Broker {0} in rack {1}': '브로커 {0}(랙 {1})',
   '{0} leads {1}. Its partitions: {2}': '{0}: 리더 {1}개, 보유 파티션 {2}',
@@ -246,7 +242,6 @@ export const findingSentences = {
   '{0} by default': '기본값 {0}',
   'There is no cluster here. To explain an error of another cluster: kafka-lab explain --line "MESSAGE"':
     '여기에는 클러스터가 없습니다. 다른 클러스터의 오류 설명 보기: kafka-lab explain --line "MESSAGE"',
-  'kafka-lab finds nothing that fails now.': '지금 발견된 문제는 없습니다.',
   '... and {0} more of this kind': '... 같은 종류의 문제가 {0}개 더 있습니다',
   'See: kafka-lab log {0} --level ERROR': '자세히 보기: kafka-lab log {0} --level ERROR',
   'A start of a node has failed. {0}': '노드가 시작에 실패했습니다. {0}',

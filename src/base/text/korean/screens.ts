@@ -61,7 +61,6 @@ export const screenSentences = {
   'the compose file has a mistake': 'compose 파일에 잘못이 있음',
   'the deletion of {0} has not ended': '{0} 삭제가 끝나지 않음',
   'the offset of group {0} has a problem': '그룹 {0}의 오프셋에 문제가 있음',
-  'a fault is active': '주입한 장애가 남아 있음',
   "Kafka's own topics lack replicas": 'Kafka 내부 토픽이 복제 부족 상태임',
   'the preferred leader does not lead {0}': '{0}의 리더가 선호 리더가 아님',
   'If nobody acts': '그대로 두면',

@@ -13,8 +13,6 @@ export const serverSentences = {
     '이 클러스터에는 아직 노드가 없습니다. 첫 노드를 시작하세요: kafka-server-start FILE',
   'There is no {0}. Start it: kafka-server-start FILE': '{0}: 없는 노드입니다. 시작하세요: kafka-server-start FILE',
   'a majority of the voters started': '투표 노드 과반수가 시작됨',
-  'No brokers yet. Start one with: kafka-server-start FILE':
-    '아직 브로커가 없습니다. 시작하기: kafka-server-start FILE',
   'No broker has started yet. Start one with: kafka-server-start FILE':
     '아직 시작한 브로커가 없습니다. 시작하기: kafka-server-start FILE',
   'No broker has started yet. Start ZooKeeper with zookeeper-server-start, then run kafka-server-start.':

@@ -31,15 +31,10 @@ export const statusSentences = {
     '{0}의 파티션 수가 늘었습니다({1}). 재시작한 브로커는 그룹을 다른 파티션에서 찾으므로 오프셋이 사라집니다.',
   '{0} has grown to {1}. After a restart, brokers look for transactions in other partitions, and forget them.':
     '{0}의 파티션 수가 늘었습니다({1}). 재시작한 브로커는 트랜잭션을 다른 파티션에서 찾으므로 상태를 잃습니다.',
-  '{0}: no problems': '{0}: 문제없음',
-  "Kafka's own topics, {0}: {1}": 'Kafka 내부 토픽, {0}: {1}',
 
   // Problems of partitions.
   '{0} offline': '오프라인 {0}개',
-  '{0} under min ISR': 'min ISR 미달 {0}개',
-  '{0} lost after an acknowledgement (kafka-lab ledger)': '성공 응답을 받은 {0} 유실(kafka-lab ledger)',
   '{0} under-replicated': '복제 부족 {0}개',
-  '{0} not led by the preferred leader': '선호 리더가 아닌 파티션 {0}개',
   'offline: {0} is gone': '오프라인: 브로커 {0} 없음',
   'leader {0} does not answer': '리더 {0}{이/가} 응답하지 않음',
   'under min ISR: {0} < {1}': 'min ISR 미달: {0} < {1}',
@@ -48,14 +43,6 @@ export const statusSentences = {
   'led by {0}, not {1}': '리더가 {1}{이/가} 아니라 {0}',
 
   // What clients experience before the cluster notices.
-  'Broker {0} does not answer. Clients of {1} wait for a new leader. {2}':
-    '브로커 {0}{이/가} 응답하지 않습니다. {1}의 클라이언트가 새 리더를 기다립니다. {2}',
-  'Broker {0} does not answer, but is in the ISR of {1}. So writes with acks=all wait. {2}':
-    '브로커 {0}{이/가} 응답하지 않지만 아직 {1}의 ISR에 있습니다. 해당 파티션의 acks=all 쓰기는 대기합니다. {2}',
-  'Broker {0} does not fetch, but is in the ISR of {1}. Writes with acks=all wait until it leaves the ISR.':
-    '브로커 {0}{이/가} 복제하지 않지만 아직 {1}의 ISR에 있습니다. 이 브로커가 ISR에서 빠질 때까지 acks=all 쓰기는 대기합니다.',
-  'The cluster will notice it at {0} (in {1}).': '클러스터는 {1} 뒤({0})에 장애를 감지합니다.',
-  'No controller is active that could replace it.': '대신할 브로커를 정할 활성 컨트롤러가 없습니다.',
   'Group {0} has no coordinator: {1} has no working leader ({2})':
     '그룹 {0}에 코디네이터가 없습니다. {1}에 정상 동작하는 리더가 없습니다({2})',
 
@@ -94,7 +81,6 @@ export const statusSentences = {
     '이 클러스터에는 KRaft 컨트롤러가 없습니다. ZooKeeper 모드에서는 브로커가 컨트롤러를 맡습니다. 현재 컨트롤러: {0}.',
 
   // Lists.
-  'No topics yet. Create one with:': '아직 토픽이 없습니다. 이렇게 만드세요:',
   'No topics yet.': '아직 토픽이 없습니다.',
   'Not listed: {0} (use --all)': '{0} 생략(모두 보려면 --all)',
   'Not listed: {0} (use --all without --problems)': '{0} 생략(모두 보려면 --problems 없이 --all)',
@@ -119,13 +105,8 @@ export const statusSentences = {
   'all {0}': '{0}개 모두',
   'In sync': '동기화',
   Preferred: '선호',
-  'Offline: {0} of {1} partitions.': '오프라인: 파티션 {1}개 중 {0}개.',
-  'The leader does not answer in {0} of {1} partitions.': '리더가 응답하지 않음: 파티션 {1}개 중 {0}개.',
-  'Under min ISR: {0} of {1} partitions.': 'min ISR 미달: 파티션 {1}개 중 {0}개.',
-  'Not led by the preferred leader: {0} of {1} partitions.': '선호 리더가 아님: 파티션 {1}개 중 {0}개.',
   '{0} Writes and reads work.': '{0} 쓰기와 읽기는 정상입니다.',
   'Why: kafka-lab explain    One topic: {0}': '이유: kafka-lab explain    토픽 하나: {0}',
   "(+N) counts Kafka's own topics": '(+N)은 Kafka 내부 토픽의 파티션 수',
   unreachable: '연결 불가',
-  'under min ISR': 'min ISR 미달',
 } as const;

@@ -5,7 +5,6 @@ export const viewSentences = {
     '예: orders, orders-0. 쉼표로 구분한 토픽 목록이나 정규식도 됩니다',
   'on a terminal, also print what does not fit the screen': '터미널에서도 한 화면을 넘는 내용까지 모두 출력합니다',
   'Clock: {0}, stands still (kafka-lab clock advance 10s)': '시계: {0}, 멈춰 있음(kafka-lab clock advance 10s)',
-  '(more: kafka-lab events)': '(더 보기: kafka-lab events)',
   'Back to your own cluster: kafka-lab lab quit': '내 클러스터로 돌아가기: kafka-lab lab quit',
   'There are no such events.': '해당하는 이벤트가 없습니다.',
   'Events left out: {0}. See all: {1}': '이벤트 {0}건 생략. 모두 보기: {1}',
@@ -14,7 +13,5 @@ export const viewSentences = {
   'Not listed: {0}. See all: {1}': '{0} 생략. 모두 보기: {1}',
   'Not listed: {0}. Name one, as in: kafka-lab timeline {1}': '{0} 생략. 하나만 보기: kafka-lab timeline {1}',
   'The causes in full: kafka-lab events': '잘린 원인 전체 보기: kafka-lab events',
-  'In {0} with other leaders, writes with acks=all wait for it.':
-    '다른 브로커가 리더인 {0}에서도 acks=all 쓰기가 이 브로커를 기다립니다.',
   'leader {0}': '리더 {0}',
 } as const;

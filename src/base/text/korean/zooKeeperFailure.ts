@@ -8,7 +8,6 @@ export const zooKeeperFailureSentences = {
   '{0} There is no safe fix without a backup. Do not restart a broker: it cannot start again.':
     '{0} 백업이 없으면 안전하게 복구할 수 없습니다. 브로커를 재시작하지 마세요. 다시 시작되지 않습니다.',
   '{0}. It can decide nothing without ZooKeeper': '{0}. ZooKeeper 없이는 아무것도 결정할 수 없음',
-  'Its session cannot expire without ZooKeeper.': 'ZooKeeper가 없으면 세션이 만료되지 않습니다.',
   '{0} is running, but cannot register without ZooKeeper':
     '{0}{은/는} 실행 중이지만 ZooKeeper가 없어 등록할 수 없습니다',
   '{0}. A rehearsal needs a working ZooKeeper, because no change is safe without it.':

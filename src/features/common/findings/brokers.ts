@@ -2,14 +2,12 @@ import type { Sentence } from '../../../base/text/korean/sentences';
 import { nextExpiryMs } from '../../../sim/cluster/nodes';
 import { catchingUpUntilMs } from '../../../sim/model/catchUp';
 import type { ClusterNode } from '../../../sim/model/cluster';
-import { projectOf } from '../../../sim/model/containers';
-import { isOpenToClients, roundTripMs } from '../../../sim/model/linkedNodes';
-import { isBroker, isConsideredAlive, isSameIncarnation } from '../../../sim/model/liveness';
+import { isOpenToClients } from '../../../sim/model/linkedNodes';
+import { isConsideredAlive, isSameIncarnation } from '../../../sim/model/liveness';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../sim/model/turn';
-import { Reachability } from '../../../sim/story/reachability';
 import { isSilent, zooKeeperFailureOf } from '../../../sim/story/zooKeeperFailure';
-import { clientPlace } from '../../../storage/sessions/clientPlace';
+import { isUnreachable } from '../command/cluster/clientReach';
 import type { PartitionRoles } from './roles';
 
 /** The state of a broker's process, and the controller's view of it. The partition counts include internal topics. */
@@ -60,19 +58,6 @@ export function brokerOverview(view: ClusterView, node: ClusterNode, roles: Part
     ...roles,
   };
 }
-
-/** Whether a link or an address keeps the user's clients from a running broker. */
-export function isUnreachable(view: ClusterView, node: ClusterNode): boolean {
-  if (node.process !== 'running' || !isBroker(node)) return false;
-  if (!isOpenToClients(view, node.id) || roundTripMs(view, 'clients', node.id) > requestTimeoutMs) return true;
-  const reachability = new Reachability(view);
-  // A compose file may be written only for clients in containers.
-  const places = projectOf(view) ? ([clientPlace(), 'inside'] as const) : [clientPlace()];
-  return places.every((place) => reachability.wrongAddress(place, node) !== undefined);
-}
-
-/** The default of the clients' request.timeout.ms. */
-export const requestTimeoutMs = 30_000;
 
 /** One word for the process and the session. */
 export function stateWord({ process, state, hasExited, isUnreachable }: BrokerOverview): Sentence {

@@ -7,7 +7,7 @@ import { emptyLog, type ReplicaLog } from '../../../sim/model/log';
 import { healthOf } from '../../../sim/model/partitionHealth';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../sim/model/topicNames';
-import { isUnreachable } from './brokers';
+import { isUnreachable } from '../command/cluster/clientReach';
 import { ProblemCounts } from './problemCounts';
 import { RoleCounter } from './roles';
 import { TopicCache } from './topicCache';

@@ -12,12 +12,11 @@ import { dueEvents } from '../../../sim/timers/dueEvents';
 import { copyForTrial } from '../../../storage/files/savedClusters';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { isReplayed } from '../../../storage/sessions/openSessions';
+import { isUnreachable } from '../../common/command/cluster/clientReach';
 import { byPartitionName } from '../../common/command/cluster/partitionKeys';
 import { allowsQuickTrial } from '../../common/command/cluster/trialLimit';
 import { waitOnCopy } from '../../common/command/cluster/waitOnCopy';
 import type { CliContext } from '../../common/command/context';
-import { causeOf } from '../../common/command/context';
-import { isUnreachable } from '../../common/findings/brokers';
 import { nodeObstacle } from '../../common/obstacles/nodeObstacles';
 import type { AlikePartitions } from './description';
 import { describePartitions } from './description';
@@ -51,7 +50,10 @@ export const noChange: Forecast = { changes: [] };
 const maxSteps = 40;
 
 /** It needs a copy only if the cluster has a trouble, and a timer that can change it. */
-export async function forecastOf(context: CliContext, path = context.path): Promise<Forecast> {
+export async function forecastOf(
+  context: Pick<CliContext, 'path' | 'withCluster'>,
+  path = context.path,
+): Promise<Forecast> {
   // Nobody reads the screens of a replay.
   if (isReplayed()) return noChange;
   const { nowMs, mayChange, canTry } = context.withCluster(path, (session) =>
@@ -69,7 +71,7 @@ export async function forecastOf(context: CliContext, path = context.path): Prom
       copyForTrial(path, copyPath);
       return context.withCluster(copyPath, (copy) => {
         // The forecast is about the present state, like the trials of the fixes.
-        if (copy.view.scheduledActions().length > 0) copy.change(causeOf(context), cancelActions);
+        if (copy.view.scheduledActions().length > 0) copy.change({ kind: 'command', words: [] }, cancelActions);
         return watchCopy(copy);
       });
     });

@@ -32,7 +32,7 @@ export function forecastLines(
   scope: Scope,
 ): readonly ForecastLine[] {
   const selected = inScope(changes, scope);
-  // A loss cannot be taken back, so it is told also if the user has asked about another partition.
+  // A loss cannot be taken back, so it appears also if the user has asked about another partition.
   const losing = changes.filter(
     (each) => each.lostRecords > 0 && (!isInternalTopic(each.topic) || scope.hasTopic(each.topic)),
   );

@@ -4,7 +4,7 @@ import { roundTripMs } from '../../../sim/model/linkedNodes';
 import type { ClusterView } from '../../../sim/model/turn';
 import { clientPhrases, Reachability } from '../../../sim/story/reachability';
 import { clientPlace } from '../../../storage/sessions/clientPlace';
-import { requestTimeoutMs } from '../../common/findings/brokers';
+import { requestTimeoutMs } from '../../common/command/cluster/clientReach';
 import type { ComposeAdvice } from '../../otherClusters/composeAdvice/advice';
 import { composeAdvice } from '../../otherClusters/composeAdvice/advice';
 

@@ -3,7 +3,7 @@ import { claim, type Output } from '../judge';
 /** These claim nothing, so the search passes over their lines. */
 export const titles = [
   ...['The last command that changed something:', 'What happened after it:', 'Its own settings:'],
-  ...['Who can lead:', 'Writes that arrive at the leader:'],
+  ...['For example {0}', 'Why, in {0}', 'Who can lead:', 'Writes that arrive at the leader:'],
 ];
 
 export const pointers = [
@@ -45,6 +45,7 @@ export const exempt: Output['exempt'] = {
     'the controller does not look at the reassignment again',
     '{0}, and it is not registered',
     '{0}. A throttle also limits {1}',
+    'a throttle would slow the replicas that return',
   ],
   [claim('a failed start has a cause')]: [
     ...['Cause: {0}.', 'See: kafka-lab log {0} --level ERROR', 'A start of a node has failed. {0}'],

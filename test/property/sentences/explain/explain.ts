@@ -21,7 +21,7 @@ export const explain: Output = {
     ...['partition', 'diagnosis', 'repairs'].map((name) => `${folder}/${name}/`),
   ],
   faultsOf,
-  borrowed: status.judges,
+  borrowed: { ...status.judges, ...status.borrowed },
   exempt,
   judges: {
     ...{ ...linkJudges, ...noteJudges, ...symptomJudges, ...partitionPageJudges },
@@ -32,7 +32,7 @@ export const explain: Output = {
 const linesWithoutClaim = new RegExp(
   `^(?:${[
     ...[...titles, ...pointers].map((kind) => kind.replaceAll('.', '\\.').replaceAll(/\{\d\}/g, '.+')),
-    '\\w+:|Why|Also',
+    '\\w+:|Why|Also|If nobody acts',
     '\\w+-\\d+(?:, \\w+-\\d+)*(?:, and \\d+ more)?:?',
     // The drawing has a judge of its own in the report.
     'broker \\d+  .*',
@@ -47,7 +47,7 @@ const linesWithoutClaim = new RegExp(
 
 /** A line that begins like this changes the partition that the next ones are about. */
 const namesSubject =
-  /^(?:Broker \d+ leads |Writes to |A reassignment moves |The \w+ in |(?:The leader|Group) .*?of )?(\w+-\d+)\b/;
+  /^(?:Broker \d+ leads |For example |Why, in |A reassignment moves |The \w+ in |Group .*?of )?(\w+-\d+)\b/;
 
 /** @param events the quotations of `kafka-lab events`. Like settings and commands, they are no sentences of the page */
 function statementsIn(page: string, about: string, events: readonly string[]): readonly Statement[] {
@@ -56,13 +56,13 @@ function statementsIn(page: string, about: string, events: readonly string[]): r
     .split('\n')
     .map((line) => line.trim())
     .filter((line) => line !== '')
-    // A row below "Also" says the same as this sentence.
-    .map((line) => line.replace(/^(\d+ partitions?) {2,}(.*?) {2,}kafka-lab explain (\S+)$/, '$2 in $1 ($3)'));
+    // property/omissions tests the effects in the rows below "Also".
+    .filter((line) => !/^\S+(?: partitions)? {2,}.* {2,}kafka-lab explain \S+$/.test(line));
   const statements: Statement[] = [];
   let [subject, commands] = [about, [] as readonly string[]];
   for (const [index, text] of lines.entries()) {
     if (!about.includes('-')) subject = namesSubject.exec(text)?.[1] ?? subject;
-    if (/^(?:Fix|Without a fix)/.test(text)) {
+    if (/^(?:Fix|If nobody acts)/.test(text)) {
       const below = lines.slice(index + 1);
       commands = below
         .slice(
@@ -72,7 +72,7 @@ function statementsIn(page: string, about: string, events: readonly string[]): r
         .map((line) => line.slice(2));
     }
     if (!text.startsWith('$ ') && !events.includes(text) && !linesWithoutClaim.test(text))
-      statements.push({ text, subject, commands });
+      statements.push({ text, subject, commands, about });
   }
   return statements;
 }

@@ -1,6 +1,6 @@
 // What waiting, or the fix above a sentence, does to records and partitions.
 
-import { type Hearing, type Judges, judge, type Verdict } from '../judge';
+import { type Hearing, introduction, type Judges, judge, judgedBy, type Verdict } from '../judge';
 import type { Moment, Written } from '../moment';
 import { lostBeyond, restMs } from '../report/losses';
 import { hasNoLeader, holdsForAll, isDisturbed, runs } from '../trials';
@@ -9,7 +9,7 @@ import { failsWrite } from './symptoms';
 
 /** The cluster at rest after the fix. Undefined if the fix writes a file, or a pending command would interfere. */
 async function afterFix({ now, commands }: Hearing): Promise<Moment | undefined> {
-  if (isDisturbed(now, restMs) || commands.some((each) => each.startsWith('echo '))) return undefined;
+  if (isDisturbed(now, restMs) || commands.some((each) => each.endsWith('> plan.json'))) return undefined;
   return (await afterCommands(now, commands)).later(restMs);
 }
 
@@ -64,7 +64,7 @@ export const fixJudges: Judges = {
   'Other partitions lose {0}.': losesRecords(({ partition }, subject) => partition !== subject),
   '{0} after {1}': judge([otherSentence, duration], async ({ now, commands, line, subject }, _, wait) => {
     const id = /broker (\d+) leads/.exec(line)?.[1];
-    if (!id || isDisturbed(now, restMs) || commands.some((each) => each.startsWith('echo '))) return undefined;
+    if (!id || isDisturbed(now, restMs) || commands.some((each) => each.endsWith('> plan.json'))) return undefined;
     const then = await (await afterCommands(now, commands)).later(wait.maxMs);
     return then.partition(subject).listedLeader === Number(id);
   }),
@@ -79,6 +79,8 @@ export const fixJudges: Judges = {
       (name) => hasNoLeader(stopped.partition(name)) || failsWrite(stopped, stopped.partition(name)),
     );
   }),
+  'It also ends this: {0}.': introduction,
+  'The reason then: {0}.': judgedBy('property/mixed', restOfLine),
   'Add brokers.': judge([], async (hearing) => {
     const fixed = await afterFix(hearing);
     return fixed && fixed.brokers.length > hearing.now.brokers.length;

@@ -1,13 +1,12 @@
 // The forecasts and fixes. Their trials are slow, so other searches run them on the data of these sentences.
 
 import { type Judges, judgedBy } from '../judge';
-import { otherSentence, textLike, time } from '../values';
+import { number, otherSentence, partitionName, textLike, time } from '../values';
 
 const endsSymptom = judgedBy('a repair ends its symptom');
 /** The texts of these fixes are exempt. Any other result goes to its own judge. */
 const result = textLike('(?:(?:Add replicas|Replace|Remove|Change|Lower|Write with|Give|Put) .+)?');
 const endsOnTime = judgedBy('a symptom ends or lasts as predicted');
-const bringsLeader = judgedBy('the next leader comes');
 const hasPrice = judgedBy('a new leader costs the named records');
 const returnsLeaders = judgedBy('preferred leaders return as predicted');
 const hasOutcome = judgedBy('property/mixed');
@@ -17,10 +16,10 @@ export const forecastJudges: Judges = {
     'a symptom ends or lasts as predicted',
     time,
   ),
-  'Without a fix: broker {0} leads in {1}': bringsLeader,
-  'Without a fix: it ends in {0}': endsOnTime,
+  'broker {0} leads {1}.': judgedBy('the next leader comes', number, partitionName),
+  'the problem ends.': endsOnTime,
   'It does not end by itself.': endsOnTime,
-  'Without a fix: it leads again in {0}': returnsLeaders,
+  'the preferred leader leads again.': returnsLeaders,
   'Fix without a loss: {0}': judgedBy('a safe repair loses no record', result),
   'Fix without a further loss: {0}': judgedBy('a new leader costs the named records', result),
   'Fix that can lose records: {0}': judgedBy('a repair ends its symptom', result),

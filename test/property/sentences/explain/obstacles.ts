@@ -28,7 +28,9 @@ const hasLinkFault = (kind: string) =>
   );
 
 const withoutController = judge([], ({ now }) => isFrozenWithoutController(now));
-const uncleanRule = textLike('unclean elections are (?:on|off)');
+const uncleanRule = textLike(
+  'unclean elections are off|the periodic check .* not due yet|only an unclean election is possible',
+);
 const runsOutOfSync = judge([nodes, uncleanRule], async (hearing: Hearing, behind: Nodes, rule) => {
   const { now } = hearing;
   if (!isOutOfSync(hearing, behind)) return false;
@@ -36,7 +38,7 @@ const runsOutOfSync = judge([nodes, uncleanRule], async (hearing: Hearing, behin
   const { out, exitCode } = await now.ask(
     `kafka-configs ${now.server} --describe --all --topic ${partitionOf(hearing).topic}`,
   );
-  return exitCode === 0 ? out.includes(`  unclean.leader.election.enable=${rule.endsWith('on')}`) : undefined;
+  return exitCode === 0 ? out.includes(`  unclean.leader.election.enable=${!rule.endsWith('off')}`) : undefined;
 });
 
 const neverCatchesUp = judge([number, number, number], async (hearing, id, writeRate, copyRate) => {
@@ -47,10 +49,18 @@ const neverCatchesUp = judge([number, number, number], async (hearing, id, write
 export const obstacleJudges: Judges = {
   '{0} crashed at {1}': isDownSince('killed'),
   '{0} has been stopped since {1}': isDownSince('stopped'),
-  '{0} has been frozen since {1}': isDownSince('paused'),
+  '{0} has been paused since {1}': isDownSince('paused'),
   '{0} could not start: {2} (kafka-lab log {1})': judge([nodes, number, textLike('.+?')], async ({ now }, _, id) => {
     const { out } = await now.ask(`kafka-lab log ${id} --level ERROR`);
     return !runs(now.node(id)) && out.includes('ERROR');
+  }),
+  '{0} exited with an error at {1}': isDownSince('killed'),
+  'the disk of broker {0} is empty': judge([number], async (hearing, id) => {
+    const events = await hearing.now.data('events --all');
+    const log = partitionOf(hearing).logs.find(({ broker }) => broker === id);
+    return (
+      !log?.endOffset && events.some(({ subject, what }) => subject === `broker ${id}` && /is gone$/.test(what))
+    );
   }),
   '{0} has a full disk': judge([nodes], ({ now }, { ids }) => hasFaultOn(now, 'full-disk', ids)),
   '{0} is cut off from {1}': hasLinkFault('cut'),
@@ -116,7 +126,8 @@ export const obstacleJudges: Judges = {
     waitsFor(hearing.now, partitionOf(hearing), followers),
   ),
   'there is no other replica that could take over': judge([], (hearing) => partitionOf(hearing).replicas.length === 1),
-  'unclean elections are on': partOfValue,
+  'the periodic check for unclean elections is not due yet': partOfValue,
+  'only an unclean election is possible': partOfValue,
   'unclean elections are off': partOfValue,
   '{0} runs, but is not in sync, and {1}': runsOutOfSync,
   '{0} run, but are not in sync, and {1}': runsOutOfSync,

@@ -2,7 +2,7 @@ import { type Hearing, introduction, type Judges, judge, partOfValue, type Verdi
 import { isInternal, type Moment, type Partition } from '../moment';
 import { isBlocked } from '../status/internalTopics';
 import { hasSession, holdsForAll, isFrozenWithoutController, lacksReplicas, runs } from '../trials';
-import { counted, type Nodes, nodes, number, otherSentence, partitionName, textLike, word } from '../values';
+import { counted, type Nodes, nodes, number, otherSentence, partitionName, textLike } from '../values';
 
 /** The partition that the page, or this part of it, is about. */
 export const partitionOf = ({ now, subject }: Hearing): Partition => now.partition(subject);
@@ -64,27 +64,6 @@ export const symptomJudges: Judges = {
     },
   ),
   'In all, this affects: {0}.': introduction,
-  '{0} has no leader, so its producers and consumers wait.': judge(
-    [partitionName],
-    ({ now }, name) => now.partition(name).listedLeader === null,
-  ),
-  '{0} does not answer, so its producers and consumers wait.': judge(
-    [partitionName],
-    ({ now }, name) => now.partition(name).listedLeader !== null && failsWrite(now, now.partition(name), '1'),
-  ),
-  '{0} refuses writes with acks=all.': judge([partitionName], ({ now }, name) => {
-    const partition = now.partition(name);
-    return partition.isr.length < partition.minIsr && failsWrite(now, partition);
-  }),
-  'Writes to {0} with acks=all wait.': judge([partitionName], ({ now }, name) => failsWrite(now, now.partition(name))),
-  '{0} has only {1} of {2} replicas in sync.': judge([partitionName, number, number], ({ now }, name, count, total) => {
-    const { isr, replicas } = now.partition(name);
-    return count < total && ('reassignments' in now.stored || (isr.length === count && replicas.length === total));
-  }),
-  '{0} has a leader and a full ISR.': judge([partitionName], ({ now }, name) => !lacksReplicas(now.partition(name))),
-  'Every partition of {0} has a leader and a full ISR.': judge([word], ({ now }, name) =>
-    now.partitions.filter(({ topic }) => topic === name).every((each) => !lacksReplicas(each)),
-  ),
   '{0} replicas need as many brokers, but the cluster has {1}.': judge(
     [number, counted('broker')],
     async ({ now }, replicas, count) => {
@@ -95,21 +74,11 @@ export const symptomJudges: Judges = {
   'Broker {0} leads {1}, but has missed its new leader epoch.': judge([number, partitionName], ({ now }, id, name) =>
     leadsInOldEpoch(now, now.partition(name), id),
   ),
-  'The leader of {0} refuses every record as too large.': judge(
-    [partitionName],
-    async ({ now }, name) => (await now.write(name, '1')) === 'refused',
-  ),
   'Alive, but not in sync: {0}. {1}': judge([nodes, otherSentence], isOutOfSync),
   'No controller is active, and only a controller can elect leaders.': withoutController,
   'No broker has started yet. Start one with: kafka-server-start FILE': withoutBrokers,
   'No broker has started yet. Start ZooKeeper with zookeeper-server-start, then run kafka-server-start.':
     withoutBrokers,
-  'kafka-lab finds nothing that fails now.': judge([], ({ now }) => {
-    const samples = new Map(now.partitions.map((each) => [`${each.topic} ${each.leader}`, each]));
-    if (now.partitions.some(lacksReplicas)) return false;
-    return holdsForAll([...samples.values()], ({ name }) => takesWrite(now, name));
-  }),
-  'Every partition has a leader and a full ISR.': judge([], ({ now }) => !now.partitions.some(lacksReplicas)),
   'The groups in {0} cannot join or commit.': judge([partitionName], ({ now }, name) =>
     failsWrite(now, now.partition(name)),
   ),

@@ -35,12 +35,13 @@ const removed = judge([nodes], ({ before, now }, { ids }) => ids.every((id) => b
 
 const forOneAndSeveral = [
   ['{0} has crashed.', '{0} have crashed.', became('killed')],
-  ['{0} is frozen.', '{0} are frozen.', became('paused')],
+  ['{0} is paused.', '{0} are paused.', became('paused')],
+  ['{0} has exited with an error.', '{0} have exited with an error.', nodesThat(({ hasExited }) => hasExited === true)],
   ['{0} has stopped.', '{0} have stopped.', became('stopped')],
   ['{0} is removed.', '{0} are removed.', removed],
   ['{0} is new.', '{0} are new.', nodesThat((_, earlier) => earlier === undefined)],
   ['{0} is running again.', '{0} are running again.', nodesThat((node, earlier) => runs(node) && !runs(earlier!))],
-  ['{0} was frozen for a while.', '{0} were frozen for a while.', nodesThat(wentThrough(/^(?!.*started).*frozen/s))],
+  ['{0} was paused for a while.', '{0} were paused for a while.', nodesThat(wentThrough(/^(?!.*started).*frozen/s))],
   [
     'The session of {0} has ended.',
     'The sessions of {0} have ended.',
@@ -83,7 +84,7 @@ export const nodeJudges: Judges = {
   'Still down: {0}.': nodesThat(
     ({ process }, earlier) => ['stopped', 'killed'].includes(process) && process === earlier?.process,
   ),
-  'Still frozen: {0}. To resume: {1}': judge([nodes, command], async ({ before, now }, { ids }, resume) => {
+  'Still paused: {0}. To resume: {1}': judge([nodes, command], async ({ before, now }, { ids }, resume) => {
     const resumed = await now.after(resume);
     const isFrozen = (id: number) => [before, now].every((each) => each.node(id).process === 'paused');
     return resumed.result.exitCode === 0 && ids.every((id) => isFrozen(id) && resumed.node(id).process !== 'paused');

@@ -1,3 +1,4 @@
+import { hidesNewRecord } from '../clients';
 import { type Hearing, type Judges, judge, partOfValue } from '../judge';
 import { isInternal, type Moment, type Partition } from '../moment';
 import { happensIn, hasNoLeader, holdsForAll, lacksReplicas, refuses, underReplicated } from '../trials';
@@ -57,8 +58,7 @@ async function electsPreferred(now: Moment, named: Selection, election: string):
   return named.is(waiting) && arePreferred(waiting)(await now.after(election));
 }
 
-/** `status` prints this too. */
-export const sizeLimitJudges: Judges = {
+const sizeLimitJudges: Judges = {
   'Refusing all writes, because no batch fits into {1} bytes: {0}.': judge(
     [partitions, number],
     async ({ now }, named, limit) => {
@@ -92,6 +92,7 @@ export const partitionJudges: Judges = {
     const partition = now.partition(subject);
     return refuses(partition) && partition.minIsr === needed && (await now.write(subject)) !== 'confirmed';
   }),
+  'Consumers get nothing new.': judge([], ({ now, subject }) => hidesNewRecord(now, now.partition(subject))),
   'Writes with acks=all work again.': judge(
     [],
     async ({ before, now, subject }) =>

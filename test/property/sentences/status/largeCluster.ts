@@ -2,11 +2,9 @@
 
 import { vi } from 'vitest';
 import { currentHost } from '../../../../src/host/host';
-import { failsWrite, takesWrite } from '../explain/symptoms';
-import { type Judges, judge, type Statement } from '../judge';
-import { idsIn, isInternal, type Moment, type Partition } from '../moment';
-import { hasNoLeader, holdsForAll, listedBy, underReplicated } from '../trials';
-import { number, otherSentence } from '../values';
+import type { Statement } from '../judge';
+import { idsIn, type Moment, type Partition } from '../moment';
+import { hasNoLeader } from '../trials';
 
 /** A window with fewer rows than partitions. */
 export async function largeScreenOf(now: Moment): Promise<string> {
@@ -18,9 +16,7 @@ export async function largeScreenOf(now: Moment): Promise<string> {
 const problems: readonly (readonly [RegExp, (partition: Partition, ids: readonly number[]) => boolean])[] = [
   [/^broker \d+ is out/, (each, [id]) => !hasNoLeader(each) && each.replicas.includes(id!) && !each.isr.includes(id!)],
   [/^led by/, (each, [id, first]) => each.leader === id && each.replicas[0] === first],
-  [/^leader \d+ does not/, (each, [id]) => each.leader === id],
-  [/^offline/, hasNoLeader],
-  [/^under min ISR/, (each) => !hasNoLeader(each) && each.isr.length < each.configuredMinIsr],
+  [/^no leader/, (each) => each.listedLeader === null],
 ];
 
 /** The rows of the two tables whose numbers are wrong. */
@@ -45,28 +41,3 @@ export function wrongRowsIn(screen: string, now: Moment): readonly string[] {
 }
 
 export const headlineIn = (screen: string): Statement => ({ text: screen.split('\n')[0]! });
-
-const share = (find: (now: Moment) => Promise<readonly Partition[]> | readonly Partition[]) =>
-  judge([number, number], async ({ now }, count, total) => {
-    return (await find(now)).filter((each) => !isInternal(each)).length === count && now.partitions.length === total;
-  });
-
-export const largeClusterJudges: Judges = {
-  'Offline: {0} of {1} partitions.': share((now) => listedBy(now, 'unavailable', hasNoLeader)),
-  'Under min ISR: {0} of {1} partitions.': share((now) =>
-    listedBy(now, 'under-min-isr', (each) => each.isr.length < each.configuredMinIsr),
-  ),
-  'Under-replicated: {0} of {1} partitions.': share(underReplicated),
-  'Not led by the preferred leader: {0} of {1} partitions.': share((now) =>
-    now.partitions.filter((each) => each.listedLeader !== each.replicas[0]),
-  ),
-  'The leader does not answer in {0} of {1} partitions.': judge([number, number], async ({ now }, count) => {
-    let failing = 0;
-    for (const each of now.partitions) if (await failsWrite(now, each, '1')) failing++;
-    return count <= failing;
-  }),
-  '{0} Writes and reads work.': judge([otherSentence], ({ now }) => {
-    const samples = new Map(now.partitions.map((each) => [`${each.topic} ${each.leader}`, each.name]));
-    return holdsForAll([...samples.values()], (name) => takesWrite(now, name));
-  }),
-};

@@ -3,20 +3,15 @@ import { idsIn, type Moment, type Node } from '../moment';
 import {
   aWhileMs,
   eventsWithoutController,
-  holdsUpWrites,
   isActiveController,
   isDisturbed,
   isFrozenWithoutController,
   runs,
 } from '../trials';
-import { clause, counted, type Duration, duration, number, otherSentence, textLike, time } from '../values';
+import { clause, type Duration, duration, number, otherSentence, textLike } from '../values';
 
 /** The broker of a table's row, or the one that the line begins with. */
 const brokerOf = ({ now, subject, line }: Hearing) => now.node(idsIn(subject || line)[0]!);
-
-const ledBy = (now: Moment, id: number) => now.allPartitions.filter(({ listedLeader }) => listedLeader === id);
-const followedBy = (now: Moment, id: number) =>
-  now.allPartitions.filter(({ listedLeader, isr }) => listedLeader !== null && listedLeader !== id && isr.includes(id));
 
 async function expiresIn(hearing: Hearing, wait: Duration): Promise<Verdict> {
   const { now } = hearing;
@@ -32,9 +27,6 @@ async function keepsSession(hearing: Hearing): Promise<Verdict> {
   const events = await eventsWithoutController(now);
   return !events.some(({ kind, node }) => kind === 'session' && node === brokerOf(hearing).id);
 }
-
-const holdsUp = (now: Moment, id: number, count: number) =>
-  followedBy(now, id).length === count && holdsUpWrites(now, id);
 
 /** Such as "101, 102 killed". */
 const members = textLike('\\d+(?: [a-z]+)?(?:, \\d+(?: [a-z]+)?)*');
@@ -73,7 +65,7 @@ export const nodeJudges: Judges = {
   'The quorum has no majority: it needs {0} of {1} voters, but {2}. No leader, ISR or topic can change.': judge(
     [number, number, clause],
     async ({ now }, needed, total, text) => {
-      const states = { 'cut off': ['running'], frozen: ['paused'], 'not running': ['stopped', 'killed'] };
+      const states = { 'cut off': ['running'], paused: ['paused'], 'not running': ['stopped', 'killed'] };
       const absent = [...text.matchAll(/node (\d+) is ([a-z ]+)/g)];
       const isTrue = absent.every(([, id, state]) => states[state!].includes(now.node(Number(id)).process));
       const hasNumbers =
@@ -84,40 +76,11 @@ export const nodeJudges: Judges = {
   ),
   'node {0}': partOfValue,
   '{0} is cut off': partOfValue,
-  '{0} is frozen': partOfValue,
+  '{0} is paused': partOfValue,
   '{0} is not running': partOfValue,
 
   'alive, session expires in {0}': judge([duration], expiresIn),
   'silent, session held': judge([], keepsSession),
-  'The cluster will notice it at {0} (in {1}).': judge(
-    [time, duration],
-    (hearing, atMs, wait) => wait.is(atMs - hearing.now.nowMs) && expiresIn(hearing, wait),
-  ),
-  'Its session cannot expire without ZooKeeper.': judge([], keepsSession),
-  'No controller is active that could replace it.': judge(
-    [],
-    (hearing) => !hearing.now.stored.controller.available && keepsSession(hearing),
-  ),
-  'Broker {0} answers clients, but a cut link blocks its heartbeats. {1}': judge(
-    [number, otherSentence],
-    ({ now }, id) => now.hasFault('cut') && now.answersAt(now.node(id).address),
-  ),
-  'Broker {0} does not answer. Clients of {1} wait for a new leader. {2}': judge(
-    [number, counted('partition'), otherSentence],
-    async ({ now }, id, count) => ledBy(now, id).length === count && !(await now.answersAt(now.node(id).address)),
-  ),
-  'In {0} with other leaders, writes with acks=all wait for it.': judge(
-    [counted('partition')],
-    ({ now, line, lines }, count) => holdsUp(now, idsIn(lines[lines.indexOf(line) - 1]!)[0]!, count),
-  ),
-  'Broker {0} does not answer, but is in the ISR of {1}. So writes with acks=all wait. {2}': judge(
-    [number, counted('partition'), otherSentence],
-    async ({ now }, id, count) => !(await now.answersAt(now.node(id).address)) && holdsUp(now, id, count),
-  ),
-  'Broker {0} does not fetch, but is in the ISR of {1}. Writes with acks=all wait until it leaves the ISR.': judge(
-    [number, counted('partition')],
-    ({ now }, id, count) => holdsUp(now, id, count),
-  ),
   'Broker {0} needs at least {1} more to catch up.': judge([number, duration], async ({ now }, id, { minMs }) => {
     const countIn = ({ allPartitions }: Moment) =>
       allPartitions.filter(({ leader, isr }) => leader !== id && isr.includes(id)).length;

@@ -1,6 +1,6 @@
+import { descriptionJudges } from '../description';
 import { type Court, claim, judge, type Output, partOfValue, type Scene, type Statement } from '../judge';
 import type { Moment } from '../moment';
-import { sizeLimitJudges } from '../report/partitions';
 import { dueCommand } from '../report/waits';
 import { staleLeaderJudges } from '../staleLeaders';
 import { aWhileMs, holdsForAll, isDisturbed, leaderLog } from '../trials';
@@ -19,7 +19,7 @@ import {
 import { zooKeeperJudges } from '../zooKeeper';
 import { groupJudges } from './groups';
 import { internalTopicJudges } from './internalTopics';
-import { headlineIn, largeClusterJudges, largeScreenOf, wrongRowsIn } from './largeCluster';
+import { headlineIn, largeScreenOf, wrongRowsIn } from './largeCluster';
 import { nodeJudges } from './nodes';
 import { partitionJudges } from './partitions';
 
@@ -35,8 +35,14 @@ async function runningMoves(now: Moment): Promise<readonly string[] | undefined>
 const countLines = (lines: readonly string[], start: RegExp) => lines.filter((line) => start.test(line)).length;
 
 export const status: Output = {
-  sources: ['features/views/status/', 'features/common/findings/', 'sim/story/zooKeeperFailure.ts'],
+  sources: [
+    'features/views/status/',
+    'features/views/description/',
+    'features/common/findings/',
+    'sim/story/zooKeeperFailure.ts',
+  ],
   faultsOf,
+  borrowed: { ...descriptionJudges },
   exempt: {
     'it is a title, a label or a pointer': [
       ...['The cluster sees it', 'Log end', 'High watermark', 'In sync', "(+N) counts Kafka's own topics"],
@@ -44,7 +50,10 @@ export const status: Output = {
         'Why: kafka-lab explain    One topic: {0}',
         'controller {0}',
         'What happened last',
-        '(more: kafka-lab events)',
+        'Why: kafka-lab explain    History: kafka-lab events',
+        '{0}, without the pending commands',
+        'If nobody acts',
+        '{0} (the clock stands still)',
         '(more: --all)',
       ],
       ...['Brokers: {0}', 'Other brokers: {0}', 'no coordinator', '{0} listener', 'SCRAM users'],
@@ -59,12 +68,13 @@ export const status: Output = {
       'Stored, but not enforced here: {0}',
     ],
     'it is a cell of a table, whose rows `wrongRowsIn` counts': [
-      ...['under min ISR', 'lost records', 'broker {0} is out of sync', 'all {0}', '{1} of {0}'],
+      ...['lost records', 'broker {0} is out of sync', 'all {0}', '{1} of {0}'],
     ],
     'it quotes an event': ['{0} similar events, such as {1}', 'in {0}, it will run {1}'],
     'it is the short form of a judged sentence': ['alive, {0} left'],
     'only another command prints it': [
       'Clock: {0}, as it was then',
+      ...['{0} cannot reach broker {1}: {2}.', 'Broker {0}'],
       'Give the broker its old id again: {0}',
       'The groups in {0} cannot join or commit.',
       'The transactions in {0} cannot start or end.',
@@ -90,7 +100,7 @@ export const status: Output = {
   },
   judges: {
     ...{ ...partitionJudges, ...nodeJudges, ...groupJudges, ...internalTopicJudges },
-    ...{ ...zooKeeperJudges, ...staleLeaderJudges, ...sizeLimitJudges, ...largeClusterJudges },
+    ...{ ...zooKeeperJudges, ...staleLeaderJudges },
     '{0}, and {1} more': partOfValue,
     '{0} and {1} more': partOfValue,
     '{0} ({1}), cluster {2}': judge(
@@ -166,7 +176,8 @@ function statementsIn(text: string): readonly Statement[] {
         rows.map((row) => ({ subject: row.split(' ')[0], text: row.slice(first.indexOf(title)).split('  ')[0]! }));
       if (/^Broker {2}/.test(first)) return cellsBelow('The cluster sees it').filter((each) => each.text.includes(' '));
       if (/^Partition {2}/.test(first)) return cellsBelow('Problem').filter((each) => each.text !== '-');
-      if (/^(?:Problem {2}|Group {2}|What happened last)/.test(first)) return [];
+      if (/^(?:Problem {2}|Group {2}|What happened last|Kafka \d.*\d\d:\d\d)/.test(first)) return [];
+      if (first.startsWith('If nobody acts')) return rows.map((row) => ({ text: row.trim() }));
       return [first, ...rows].filter((row) => !row.startsWith(' ')).map((row) => ({ text: row }));
     });
 }
@@ -176,6 +187,14 @@ const minLargePartitions = 7;
 async function faultsOf(court: Court, scene: Scene): Promise<string[]> {
   const { now } = scene;
   const faults = await court.faultsOf(statementsIn(await now.shown('kafka-lab status')), scene);
+  // Only this screen has the release, the clock and a controller that works.
+  const header = (await now.shown('kafka-lab status --all')).match(/^(?:Kafka .*, cluster|Clock:|Controller:) .*/gm)!;
+  faults.push(
+    ...(await court.faultsOf(
+      header.map((text) => ({ text })),
+      scene,
+    )),
+  );
   if (now.partitions.length < minLargePartitions) return faults;
   const screen = await largeScreenOf(now);
   const wrongRows = wrongRowsIn(screen, now).map((row) => `false: ${row}`);

@@ -1,15 +1,8 @@
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { waitOnCopy } from '../../../common/command/cluster/waitOnCopy';
 import { isReadAfterAcks1 } from '../partition/writes';
-import {
-  type AfterFix,
-  type Aftermath,
-  aftermathOf,
-  type Baseline,
-  conditionOf,
-  type Outcome,
-  tryFix,
-} from '../repairs/outcome';
+import { type AfterFix, type Aftermath, aftermathOf, type Baseline, conditionOf, tryFix } from '../repairs/outcome';
+import type { Outcome } from '../repairs/repair';
 import { type Horizon, horizonOf } from './horizon';
 import type { SymptomCase } from './symptomCase';
 import type { RunTrial, TrialStep } from './trials';

@@ -23,37 +23,10 @@ import {
 import { longWaitMs } from '../partition/nextLeader';
 import { type Damage, damageIn, isFree, type Price, priceOf, unavoidableDamage } from './damage';
 import { deletedCopies, type LostCopies, lostCopiesIn } from './lostCopies';
+import type { Outcome, RecordCount } from './repair';
 import { type AllSafeguards, lessProtected, safeguardsIn } from './safeguards';
 
 // A trial is about one symptom, but what it claims must hold for the whole cluster. So it compares all partitions.
-
-/** The whole cluster after a repair, or after waiting. `--format json` prints these fields. */
-export interface Outcome {
-  /** The number of partitions that have a trouble now, and none soon after the symptom's end. */
-  readonly recovered: number;
-  /** These need longer, but no further command. */
-  readonly later: readonly string[];
-  /** The troubles that last. */
-  readonly remaining: readonly Trouble[];
-  /** The lasting troubles that the repair has caused. `remaining` does not list them. */
-  readonly worse: readonly Trouble[];
-  /** What is then in the way of the first of them. Missing if there is none. */
-  readonly because?: readonly Phrase[];
-  /** The outages that the repair causes between its commands. */
-  readonly meanwhile?: readonly Trouble[];
-  readonly lessProtected: readonly string[];
-  /** Those that are still active, such as "slow-follower 3". */
-  readonly faults: readonly string[];
-  /** The acknowledged records that waiting alone loses, if they are lost here. A new leader names its own. */
-  readonly lostByWaiting?: RecordCount;
-  /** The records that are lost already, and whose last copy the repair deletes. */
-  readonly deletedCopies?: RecordCount;
-}
-
-interface RecordCount {
-  readonly records: number;
-  readonly partitions: readonly string[];
-}
 
 /** Undefined if no partition but `except` has a record. */
 function recordCount(counts: Iterable<readonly [string, number]>, except?: TopicPartition): RecordCount | undefined {

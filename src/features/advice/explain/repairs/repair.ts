@@ -1,8 +1,8 @@
 import type { Phrase } from '../../../../base/text/phrase';
 import type { Words } from '../diagnosis/trials';
+import type { Trouble } from '../diagnosis/troubles';
 import type { NewLeader } from '../partition/newLeader';
 import type { Price } from './damage';
-import type { Outcome } from './outcome';
 
 /** A way to end a symptom. `--format json` prints these fields. */
 export interface Repair {
@@ -33,4 +33,32 @@ export interface Repair {
   readonly waitMs?: number;
   /** Set if it gives a partition a leader again. */
   readonly newLeader?: NewLeader;
+}
+
+/** The whole cluster after a repair, or after waiting. `--format json` prints these fields. */
+export interface Outcome {
+  /** The number of partitions that have a trouble now, and none soon after the symptom's end. */
+  readonly recovered: number;
+  /** These need longer, but no further command. */
+  readonly later: readonly string[];
+  /** The troubles that last. */
+  readonly remaining: readonly Trouble[];
+  /** The lasting troubles that the repair has caused. `remaining` does not list them. */
+  readonly worse: readonly Trouble[];
+  /** What is then in the way of the first of them. Missing if there is none. */
+  readonly because?: readonly Phrase[];
+  /** The outages that the repair causes between its commands. */
+  readonly meanwhile?: readonly Trouble[];
+  readonly lessProtected: readonly string[];
+  /** Those that are still active, such as "slow-follower 3". */
+  readonly faults: readonly string[];
+  /** The acknowledged records that waiting alone loses, if they are lost here. A new leader names its own. */
+  readonly lostByWaiting?: RecordCount;
+  /** The records that are lost already, and whose last copy the repair deletes. */
+  readonly deletedCopies?: RecordCount;
+}
+
+export interface RecordCount {
+  readonly records: number;
+  readonly partitions: readonly string[];
 }

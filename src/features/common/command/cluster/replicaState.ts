@@ -12,9 +12,9 @@ import { hasProcess } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../../sim/model/turn';
 import { reachesBroker } from '../../../../sim/model/wrongAddresses';
-import { isUnreachable } from '../../findings/brokers';
 import { peerName } from '../../obstacles/linkObstacles';
 import { throttleObstacle } from '../../obstacles/replicaObstacles';
+import { isUnreachable } from './clientReach';
 import { syncStateOf } from './replicaRole';
 
 /** A replica's role, and then everything that is wrong with its process, its disk and its links. */

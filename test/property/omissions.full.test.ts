@@ -1,0 +1,97 @@
+import { describe, expect, test } from 'vitest';
+import { isLong } from '../long';
+import { seed } from '../seed';
+import { Probe } from './claims/probe';
+import { fixedWalk, type Walk, walkOf } from './claims/walks';
+import { omissionsOf, type Statement, statementOf } from './omissions/judge';
+
+/** KAFKA_LAB_SEED=n KAFKA_LAB_WALKS=1 repeats walk n. */
+const count = Number(process.env.KAFKA_LAB_WALKS ?? (isLong ? 600 : 4));
+
+async function afterWalk(walk: Walk, action: (cluster: Probe, statement: Statement) => Promise<void>): Promise<void> {
+  const cluster = new Probe(walk.judged);
+  try {
+    for (const line of walk.lines) await cluster.run(line);
+    await action(cluster, await statementOf(cluster));
+  } finally {
+    cluster.remove();
+  }
+}
+
+const withoutForecast = (statement: Statement): Statement => ({ ...statement, forecast: { changes: [] } });
+const minIsr = '--config min.insync.replicas=2';
+const allowUnclean =
+  'kafka-configs --bootstrap-server localhost:9094 --alter --topic t --add-config unclean.leader.election.enable=true';
+
+describe('the judge finds a known omission, and none in the present screens', () => {
+  test.each<[string, Walk, (statement: Statement) => Statement, readonly string[]]>([
+    [
+      'consumers get nothing new',
+      fixedWalk('--profile 4.3-kraft', `1:2:3 ${minIsr}`, 'broker stop 2 3'),
+      (statement) => ({ ...statement, effects: new Map([['t-0', 'refused']]) }),
+      ['effect: t-0 is refused, but reader is old'],
+    ],
+    [
+      'an outage in six seconds',
+      fixedWalk(
+        '--profile 3.9-kraft',
+        `1:2:3 ${minIsr}`,
+        'fault slow-follower 3, produce t a1 --acks 1, clock advance 60s, fault cut 1 controllers, clock advance 3s',
+      ),
+      withoutForecast,
+      ['forecast: t-0 is refused-and-unread after 6000 ms'],
+    ],
+    [
+      'an unclean election that loses records',
+      fixedWalk(
+        '--profile 3.9-kraft',
+        '1:2',
+        `broker stop 2, produce t a1, broker stop 1, broker start 2, ${allowUnclean}`,
+      ),
+      withoutForecast,
+      [expect.stringContaining('t-0 is under-replicated after'), expect.stringContaining('t-0 loses records after')],
+    ],
+    [
+      'a first line that counts the smaller outage',
+      fixedWalk('--profile 3.9-zk', '2,3,3', 'broker stop 2, broker kill 3'),
+      (statement) => ({ ...statement, status: `Offline: 1 of 3 partitions.\n${statement.status}` }),
+      [expect.stringContaining('explain does not begin with'), 'first line: 3 partitions fail'],
+    ],
+    [
+      'the empty disk and the paused replica',
+      fixedWalk(
+        '--profile 2.8-zk',
+        '2:3',
+        'produce t a1, fault pause 3, clock advance 40s, broker stop 2, fault lose-disk 2',
+      ),
+      (statement) => ({
+        ...statement,
+        explain: statement.explain.replace(', empty disk', '').replace('paused', 'frozen'),
+      }),
+      ['replica: broker 2 is "empty disk"', 'replica: broker 3 is "paused"'],
+    ],
+    [
+      'a step that nothing explains',
+      fixedWalk('--profile 3.9-zk --brokers 4', '1:2', 'fault slow-follower 4, broker stop 2'),
+      (statement) => ({ ...statement, explain: `${statement.explain}    $ kafka-lab fault clear\n` }),
+      ['fix: nothing explains 4 in "kafka-lab fault clear"'],
+    ],
+  ])('%s', (_, walk, falsify, findings) =>
+    afterWalk(walk, async (cluster, statement) => {
+      expect(await omissionsOf(cluster, statement)).toEqual([]);
+      expect(await omissionsOf(cluster, falsify(statement))).toEqual(findings);
+    }),
+  );
+});
+
+// Each walk is a test, so that one long run shows all its findings.
+test.each(Array.from({ length: count }, (_, index) => seed + index))(
+  'the screens leave nothing out after walk %i',
+  (number) => {
+    const walk = walkOf(number);
+    return afterWalk(walk, async (cluster, statement) => {
+      const story = [...walk.lines, statement.status, statement.explain].join('\n');
+      expect(await omissionsOf(cluster, statement), story).toEqual([]);
+    });
+  },
+);
