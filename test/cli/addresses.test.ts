@@ -74,7 +74,7 @@ describe('two listeners', () => {
     expect(await outputOf(`KAFKA_LAB_FROM=inside ${topics('kafka-1:9092')} --list`)).toContain(
       'Connection to node 2 (localhost/127.0.0.1:9093) could not be established',
     );
-    expect(await outputOf('kafka-lab status')).toContain('1 partition: no problems');
+    expect(await outputOf('kafka-lab status')).toContain('is healthy.');
   });
 
   it('Kubernetes pods with equal ports are reached through their NodePorts', async () => {

@@ -80,12 +80,9 @@ test('status shows what clients wait for, and until when', async () => {
     'kafka-lab broker kill 1',
   );
   const dead = await lastOutputOf('kafka-lab status');
-  expect(dead).not.toContain('no problems');
-  expect(dead).toContain(
-    'Broker 1 does not answer. Clients of 1 partition wait for a new leader. ' +
-      'The cluster will notice it at 2026-01-01 00:00:09,000 UTC (in 9.0 s).',
-  );
-  expect(dead).toContain('In 1 partition with other leaders, writes with acks=all wait for it.');
+  expect(dead).toMatch(/^a-0 is unavailable, and acks=all fails or waits in 1 more\./);
+  expect(dead).toContain('If nobody acts\n    In 9.0 s, writes and reads work again in a-0 and a-1.');
+  expect(dead).toMatch(/^a-0 .* leader 1 does not answer\na-1 .* acks=all waits/m);
   await lastOutputOf('kafka-lab clock advance 9s');
   expect(await lastOutputOf('kafka-lab status')).not.toContain('does not answer');
 });
@@ -144,17 +141,16 @@ test('status and explain say that writes wait for a slow follower in the ISR', a
     `${create} a --replica-assignment 1:2:3 --config min.insync.replicas=2`,
   );
   const status = await lastOutputOf('kafka-lab fault slow-follower 3', 'kafka-lab status');
-  expect(status).toContain('Broker 3 does not fetch, but is in the ISR of 1 partition');
-  expect(status).not.toContain('no problems');
+  expect(status).toMatch(/^a-0 delays writes with acks=all.*Fault: slow-follower 3/s);
   expect(await lastOutputOf('kafka-lab explain a-0 --all')).toMatch(/not keeping up: broker 3\.\s+They succeed when/);
   expect(await lastOutputOf('kafka-lab broker kill 2', 'kafka-lab explain a-0 --all')).toContain(
     'They fail when the ISR has fewer than 2 brokers',
   );
 });
 
-test('status does not say "no problems" while a link is cut', async () => {
+test('status does not say "healthy" while a link is cut', async () => {
   await lastOutputOf('kafka-lab init --seed 7', `${create} a --replica-assignment 1:2:3`, 'kafka-lab fault cut 1 2');
-  expect(await lastOutputOf('kafka-lab status')).toContain('1 topic, 1 partition\n');
+  expect(await lastOutputOf('kafka-lab status')).toMatch(/^a-0 delays writes with acks=all/);
 });
 
 test('explain names the dead leader, although only a new controller noticed it', async () => {

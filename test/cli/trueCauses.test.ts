@@ -23,7 +23,7 @@ const init = (options: string, replicas = '1:2:3') =>
 
 it('explain and status name the lost quorum', async () => {
   await init('');
-  expect(await run('kafka-lab controller kill 101 102', 'kafka-lab status')).not.toContain('no problems');
+  expect(await run('kafka-lab controller kill 101 102', 'kafka-lab status')).not.toContain('is healthy.');
   const withDeadFollower = await run('kafka-lab broker kill 3', 'kafka-lab explain orders-0');
   expect(withDeadFollower).toContain('The quorum has no majority, so no leader or ISR can change');
   const text = await run('kafka-lab broker kill 1', 'kafka-lab clock advance 10m', 'kafka-lab explain orders-0');
@@ -52,10 +52,10 @@ it('explain and status say that one broker is too few for the offsets topic', as
   const status = await run('kafka-lab status');
   expect(status).toContain(cause);
   expect(status).toContain('Transactions cannot start.');
-  expect(status).not.toContain('no problems');
+  expect(status).not.toContain('is healthy.');
   expect(await run('kafka-lab explain orders-0')).toContain(cause);
   await init('--brokers 1 --broker-config offsets.topic.replication.factor=1', '1');
-  expect(await run('kafka-lab status')).toContain('no problems');
+  expect(await run('kafka-lab status')).toContain('is healthy.');
 });
 
 it.each([

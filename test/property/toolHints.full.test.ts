@@ -49,7 +49,7 @@ const brokerFaults = (id: number) => [
   fault(`broker kill ${id}`, [id], `broker ${id} was killed`),
   fault(`fault power-off ${id}`, [id], `broker ${id} is down after a power`),
   fault(`broker stop ${id}; fault lose-disk ${id}; broker start ${id}`, [id], `disk|broker ${id}`),
-  fault(`fault pause ${id}`, [id], `broker ${id} is frozen`),
+  fault(`fault pause ${id}`, [id], `broker ${id} is paused`),
   fault(`fault fill-disk ${id}`, [id], `broker ${id} has a full disk`),
   fault(`fault slow-follower ${id}`, [id], `slow-follower keeps broker ${id}`),
   fault(`fault cut ${id}`, [id], `broker ${id} is cut off`),
@@ -66,13 +66,13 @@ const cutsFrom = (peer: string) =>
 const ofZooKeeper = [
   ...cutsFrom('zookeeper'),
   fault('zookeeper stop', [], 'ZooKeeper (?:is down|does not)'),
-  fault('fault pause zookeeper', [], 'ZooKeeper (?:is frozen|does not)'),
+  fault('fault pause zookeeper', [], 'ZooKeeper (?:is paused|does not)'),
 ];
 const ofQuorum = [
   ...cutsFrom('controllers'),
   fault('controller stop 103', [103], 'controller 103 was stopped'),
   fault('controller kill 101 102', [101, 102], 'controller 10[12] was killed'),
-  fault('fault pause 101 102', [101, 102], 'controller 10[12] is frozen'),
+  fault('fault pause 101 102', [101, 102], 'controller 10[12] is paused'),
   fault('fault cut 101; fault cut 102', [101, 102], 'controller 10[12] is cut off'),
 ];
 const clusters = {
@@ -114,7 +114,8 @@ test('the judge finds a missing hint, a symptom, an innocent node and a missing 
 const tally = { clusters: 0, failures: 0, commands: 0, pages: 0 };
 
 /** A fix, or the time at which the failure ends. */
-const wayOn = /\$ kafka-|: kafka-lab fault clear|Without a fix: (?:it ends|broker \d+ leads) in \d/;
+const wayOn =
+  /\$ kafka-|: kafka-lab fault clear|In [\d.]+ (?:s|min), (?:the problem ends|broker \d+ leads|writes and reads|all replicas)/;
 
 /** What is wrong with the rows of a page that stay on the screen. */
 function flawOfPage(page: string, hint: string): string | undefined {

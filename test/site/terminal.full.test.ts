@@ -26,14 +26,14 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
   test('status fits the rows of the terminal, and keeps the brokers', async () => {
     await terminal.run(`kafka-topics ${server} --create --topic many --partitions 60`);
     const text = await terminal.run('kafka-lab status');
-    expect(text).toMatch(/^1 topic, 60 partitions: no problems$/m);
+    expect(text).toMatch(/^All 60 partitions are healthy\.$/m);
     expect(text).toMatch(/^1, 2, 3 +running +20 of 20 +20 +20 /m);
     expect(text.split('\n').length).toBeLessThan(await terminal.screen.locator('.xterm-rows > *').count());
   });
 
   test('in a lab, status keeps what the guide may ask about', async () => {
     await terminal.run('kafka-lab lab start 2');
-    expect(await terminal.run('kafka-lab status')).toMatch(/^Broker +Address.*^Controller: /ms);
+    expect(await terminal.run('kafka-lab status')).toMatch(/^Broker +Address.*^Kafka .*controller \d/ms);
     await terminal.run('kafka-lab lab quit');
   });
 

@@ -76,15 +76,15 @@ describe.each([
   test('status of a topic keeps its partitions, and leaves out the context', async () => {
     const text = await (await damagedCluster()).show('kafka-lab status orders');
     expect(text.match(/^orders-\d /gm), text).toHaveLength(5);
-    expect(text).not.toContain('Kafka 4');
+    expect(text.includes('Kafka 4')).toBe(height === 24);
     expect(heightOf(text), text).toBeLessThanOrEqual(height - 2);
   });
 
   test('status of 60 partitions begins with the answer, and keeps the brokers and the worst problem', async () => {
     const text = await (await damagedCluster()).show('kafka-lab status');
-    expect(text).toMatch(/^(?:Offline: 12 of 60 partitions|오프라인: 파티션 60개 중 12개)\./);
+    expect(text).toMatch(/^(?:12 of 60 partitions have no leader|파티션 60개 중 12개에 리더가 없어)/);
     expect(text).toMatch(height < 24 ? /1, 4, 5 (?:running|실행 중)/ : /^4 +running +34 of 34 +9 +7 +###\+$/m);
-    expect(text).toMatch(/^(?:offline|오프라인) +12 +worst$/m);
+    expect(text).toMatch(/^(?:no leader|리더 없음) +12 +worst$/m);
     expect(heightOf(text), text).toBeLessThanOrEqual(height - 2);
   });
 });
@@ -100,13 +100,14 @@ test('a pipe that cannot list all partitions gets the problems by kind, but JSON
   expect(JSON.stringify(await data('kafka-lab status'))).not.toContain('"name"');
 });
 
-test('status ends with its summary, and a cause stands above its effects, below the date', async () => {
+test('status begins with its answer, and a cause stands above its effects, below the date', async () => {
   const { piped, show } = await clusterWith(1);
-  for (const options of ['', '--all']) expect(await show(`kafka-lab status ${options}`)).toMatch(/no problems$/);
-  expect(await piped('kafka-lab status')).toMatch(/no problems\n$/);
+  for (const options of ['', '--all'])
+    expect(await show(`kafka-lab status ${options}`)).toMatch(/^orders-0 is healthy\.\n/);
+  expect(await piped('kafka-lab status')).toMatch(/^orders-0 is healthy\.\n/);
   await piped('kafka-lab broker stop 1');
   await piped('kafka-lab clock advance 2d');
-  for (const run of [show, piped]) expect(await run('kafka-lab status')).toMatch(/events\)\n2026-01-01 UTC\n00:/);
+  for (const run of [show, piped]) expect(await run('kafka-lab status')).toMatch(/happened last\n2026-01-01 UTC\n00:/);
   await piped('kafka-lab broker start 1');
   for (const run of [show, piped]) {
     const events = await run('kafka-lab events --all');
@@ -159,10 +160,10 @@ test('ten rows keep the loss, the election and the fix on the screen', async () 
   await piped(`kafka-topics ${server} --create --topic a --replica-assignment 1:2:3`);
   for (const words of ['broker stop 3', 'produce a paid', 'broker stop 2 1', 'broker start 3'])
     await piped(`kafka-lab ${words}`);
-  expect(await lastRows('explain')).toContain('$ kafka-lab broker start');
+  expect(await lastRows('explain')).toMatch(/^a-0 has no leader.*Why.*\$ kafka-lab broker start/s);
   await piped(`kafka-leader-election ${server} --election-type unclean --topic a --partition 0`);
   expect(await lastRows('events')).toContain('a-0: unclean election');
-  expect(await lastRows('status')).toContain('1 record lost');
+  expect(await lastRows('status')).toContain('Lost: 1 record');
   expect(await lastRows('ledger')).toMatch(/paid .* lost/);
   expect(await lastRows('replication show a')).toMatch(/^a-0: leader 3.*^ {4}lost .*paid/ms);
 });

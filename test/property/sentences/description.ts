@@ -125,6 +125,13 @@ export const descriptionJudges: Judges = {
     [nodes],
     ({ now }, { ids: [id] }) => !runs(now.node(id!)) || now.node(id!).state !== 'alive',
   ),
+  'the heartbeats of {0} do not arrive': judge(
+    [nodes],
+    ({ now }, { ids: [id] }) => runs(now.node(id!)) && now.node(id!).state !== 'alive',
+  ),
+  'an open transaction stops consumers with read_committed': judge([], async ({ now }) =>
+    (await now.records()).some(({ transaction, fate }) => transaction !== undefined && fate === 'waiting'),
+  ),
   'the compose file has a mistake': partOfValue,
   'the deletion of {0} has not ended': judge([word], ({ typed }, topic) =>
     typed.some(({ command }) => command.includes(`--delete --topic ${topic}`)),

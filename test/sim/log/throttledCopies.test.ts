@@ -106,7 +106,7 @@ test('the copy goes on without a controller, and the move ends when one returns'
 test('a move ends under slower producers, but not under faster ones, and explain says so', async () => {
   const [slower, faster] = [await clusterWith40Batches(), await clusterWith40Batches()];
   await slower.ok(move('1,2', 20_000), write(30, 1));
-  expect(await slower.ok('kafka-lab explain big-0')).toContain('Without a fix: it ends in');
+  expect(await slower.ok('kafka-lab explain big-0')).toMatch(/If nobody acts\n +In /);
   await slower.ok(write(15, 1), 'kafka-lab assert big-0␠isr␠1,2');
   await faster.ok(move('1,2'), write(120, 2), 'kafka-lab assert big-0␠isr␠1');
   for (const line of ['kafka-lab explain', 'kafka-lab explain big-0']) {

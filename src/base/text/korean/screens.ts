@@ -107,4 +107,7 @@ export const screenSentences = {
   '{0} has no such fix now. See: {1}': '지금 {0}에는 그런 해결 방법이 없습니다. 확인: {1}',
   '{0} has exited with an error.': '{0}{이/가} 오류로 종료됐습니다.',
   '{0} have exited with an error.': '{0}{이/가} 오류로 종료됐습니다.',
+  'slow as a follower': '팔로워일 때 느림',
+  'the heartbeats of {0} do not arrive': '{0}의 하트비트가 도착하지 않음',
+  'an open transaction stops consumers with read_committed': '열린 트랜잭션 때문에 read_committed 컨슈머가 멈춤',
 } as const;

@@ -107,7 +107,7 @@ export function printAnswer(printer: ExplainPrinter, view: StoredCluster, answer
   const diagnosed = (isWhole ? answer.diagnoses : answer.diagnoses.slice(0, 1)).map(({ subject }) => subject);
   const rows = otherRows(description, first, diagnosed);
   const ofInternalTopics = drawn && isInternalTopic(drawn.topic) ? undefined : internalLine(description.internal);
-  const explainsLeaders = !first && headline.says === 'displaced' && displaced !== undefined;
+  const explainsLeaders = !first && !printAdvice && answer.losses.length === 0 && displaced !== undefined;
   // A fix that the window leaves out may have been the only warning of a loss.
   const warningsFor = (isPriced: boolean) => startRiskNotes(view, answer.partitions, isPriced ? answer.diagnoses : []);
   const [warnings, warningsWithoutFixes] = [warningsFor(true), printer.answerRows ? warningsFor(false) : []];
@@ -140,6 +140,10 @@ export function printAnswer(printer: ExplainPrinter, view: StoredCluster, answer
         namesSubject: isOneOfMany ? !showsDrawing : opening.length > 0 && !showsOpening,
       });
     } else printForecast(page, forecast);
+    if (explainsLeaders && headline.says !== 'displaced') {
+      page.beginBlock();
+      page.printPainted(displacedText(displaced), 'warning');
+    }
     if (explainsLeaders) printDisplacedLeaders(page, displaced, view.nowMs);
     if (isWhole) printDiagnoses(page, others, true);
     page.beginBlock();

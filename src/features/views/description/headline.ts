@@ -1,6 +1,7 @@
 import { parsePartitionName } from '../../../base/protocol/topicPartition';
 import type { Phrase } from '../../../base/text/phrase';
 import { countPhrase, nodePhrase } from '../../../base/text/phrase';
+import { leaderLog, openTransactions, transactionalBatches } from '../../../sim/log/read';
 import { knowledgeOf } from '../../../sim/model/knowledge';
 import { isBroker } from '../../../sim/model/liveness';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
@@ -172,15 +173,32 @@ function clientsTrouble(view: StoredCluster, { internal }: Facts): Reservation |
 
 function mildTrouble(view: StoredCluster, { partitions, internal, scope }: Facts): Reservation | undefined {
   const absent = view.nodes().find(({ id }) => nodeObstacle(view, id));
-  if (absent) return { kind: 'absent-node', text: ['the cluster lacks {0}', nodePhrase(absent.role, absent.id)] };
+  if (absent) {
+    const isCutOff = nodeObstacle(view, absent.id)!.kind === 'blocked-heartbeats';
+    const sentence = isCutOff ? 'the heartbeats of {0} do not arrive' : 'the cluster lacks {0}';
+    return { kind: 'absent-node', text: [sentence, nodePhrase(absent.role, absent.id)] };
+  }
   if (adviceForMistakes(view)) return other(['the compose file has a mistake']);
   const deleting = view.topics().find((topic) => topic.deleting && scope.hasTopic(topic.name));
   if (deleting) return other(['the deletion of {0} has not ended', deleting.name]);
   const offset = offsetProblems(view).find(({ topic }) => scope.hasTopic(topic));
   if (offset) return other(['the offset of group {0} has a problem', offset.group]);
+  if (hasOpenTransaction(view, partitions)) return other(['an open transaction stops consumers with read_committed']);
   if (lastingFaults(view).length > 0) return other(['a fault is active']);
   if (internal.length > 0) return other(["Kafka's own topics lack replicas"]);
   const displaced = partitions.filter(({ leader, replicas }) => leader !== replicas[0]);
   if (displaced.length === 0) return undefined;
   return { kind: 'displaced', text: ['the preferred leader does not lead {0}', subjectOf(displaced)] };
+}
+
+function hasOpenTransaction(view: StoredCluster, some: SomePartitions): boolean {
+  if (view.transactions().length === 0) return false;
+  const withLogs = view.partitionIdsWithLogs();
+  return some.some(({ topic: name, numbers }) => {
+    const topic = view.topic(name)!;
+    return numbers
+      .filter((number) => withLogs.has(`${topic.topicId}-${number}`))
+      .map((number) => view.partition(topic, number)!)
+      .some((each) => openTransactions(transactionalBatches(view, each, leaderLog(view, each))).size > 0);
+  });
 }

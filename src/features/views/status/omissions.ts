@@ -15,7 +15,7 @@ export const omissionOrder = [
   'groups',
 ] as const;
 
-/** The footer has these in short. Only `status --all` and `watch` have their lines. */
+/** The footer has these in short. So a screen has no lines for them. */
 export const inFooter = [
   'identity', // the release and the cluster id
   'clock',

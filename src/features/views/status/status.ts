@@ -131,7 +131,7 @@ export async function printStatus(
       const wantsList = problems || (selection !== undefined && topics.length === 1) || listedCount <= 1;
       const screen = (): readonly string[] => {
         if (!Number.isFinite(rows))
-          return draw({ omitted: all ? noOmissions : new Set(inFooter), partitions: listedCount });
+          return draw({ omitted: all ? noOmissions : new Set(['identity', 'clock']), partitions: listedCount });
         const whole =
           wantsList || listedCount === overview.partitionCount ? layoutWithAll(listedCount, rows, fits) : undefined;
         if (whole) return draw(whole);

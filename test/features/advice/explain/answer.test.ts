@@ -129,9 +129,7 @@ test('status and explain say of a leader that no client reaches that it does not
   expect(await run('status --problems')).toMatch(
     /^orders-0 .* leader 1 does not answer\norders-1 .* not answer\n(?!orders)/m,
   );
-  expect(await run('explain')).toMatch(
-    /^orders-0 does not answer.*leader, unreachable.*1 partition +leader does not answer/s,
-  );
+  expect(await run('explain')).toMatch(/^orders-0 and orders-1 do not answer.*leader, cut off from the clients/s);
 });
 
 test('a timeout in looking up offsets leads to the partition without a leader', async () => {
@@ -198,4 +196,37 @@ test('a write with --no-wait gets no acknowledgement after its leader has crashe
   expect(await run('replication settled', 'settle', 'ledger t --summary')).toContain(
     '1 record written, 0 acknowledged',
   );
+});
+
+test('a long plan comes from a command, and ends the problem', async () => {
+  const settings = '--broker-config min.insync.replicas=2 --broker-config default.replication.factor=1';
+  const { run, data, fail } = await clusterAfter(`--profile 2.8-zk ${settings}`, create('t', '1,2,3,1,2,3'));
+  expect(await run('explain --all')).toMatch(/\$ kafka-lab explain --plan more-replicas t-0 > plan.json\n/);
+  const [{ repairs }] = (await data('kafka-lab explain')).diagnoses;
+  expect(await run('explain --plan more-replicas t-0')).toBe(`${repairs.find(({ plan }) => plan).plan}\n`);
+  expect((await fail('explain --plan replace-replicas t-0')).err).toContain('t-0 has no such fix now');
+  expect((await fail('explain --plan more-replicas')).err).toContain('--plan needs a partition');
+});
+
+test('a fix has only the steps that its problem needs', async () => {
+  const topic = `${create('pay', '1:2:3,2:3:1,3:1:2')} --config min.insync.replicas=2`;
+  const steps = [topic, 'fault fill-disk 3', 'clock advance 60s', 'zookeeper stop', 'fault pause 2'];
+  const { show } = await clusterAfter('--profile 3.9-zk', ...steps);
+  expect((await show('explain')).match(/\$ .*/g)).toEqual(['$ kafka-lab fault resume 2']);
+});
+
+test("the user's topic comes before Kafka's own, which get one line", async () => {
+  const read = `kafka-console-consumer ${server} --topic t --from-beginning --max-messages 1`;
+  const steps = [create('t', '1:2:3'), 'produce t a', read, 'fault slow-follower 3', 'produce t b', 'clock advance 1m'];
+  const text = await (await clusterAfter('', ...steps)).show('explain');
+  expect(text).toMatch(
+    /^t-0 is under-replicated\.\n.*\n {4}Kafka's own topics: writes fail or wait in \d+ partitions/s,
+  );
+  expect(text).not.toContain('__consumer_offsets');
+});
+
+test('JSON lists the partitions by topic and number', async () => {
+  const { data } = await clusterAfter('', create('a', '1,2'), create('b', '2,1'), 'broker stop 2');
+  const { partitions } = await data('kafka-lab status');
+  expect(partitions.map(({ topic, partition }) => `${topic}-${partition}`)).toEqual(['a-0', 'a-1', 'b-0', 'b-1']);
 });

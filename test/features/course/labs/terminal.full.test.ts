@@ -70,9 +70,9 @@ test.runIf(hasScript)("in the user's shell, the pager says that such a command h
 test.runIf(hasScript)('status has its summary on a screen of any height', async () => {
   sandbox.run('kafka-lab lab start 22');
   expect(await sandbox.onTerminal(`${smallScreen}; kafka-lab status`, [])).toMatch(
-    /^\S*2 topics, 6 partitions: no problems.*running.*\nThis is the cluster of lab 22\.\n$/s,
+    /^\S*All 6 partitions are healthy\..*running.*\nThis is the cluster of lab 22\.\n$/s,
   );
-  expect(await sandbox.onTerminal('stty rows 70 cols 80; kafka-lab status', [])).toMatch(/Leads.*no problems/s);
+  expect(await sandbox.onTerminal('stty rows 70 cols 80; kafka-lab status', [])).toMatch(/are healthy.*Leads/s);
 });
 
 test.runIf(hasScript)('the notice about a course in another folder follows the --lang of lab start', async () => {

@@ -107,7 +107,7 @@ test('a command that changes nothing says what it has left in place', async () =
   const { piped, show } = await cluster();
   await piped('fault pause 2', 'clock advance 1m');
   expect(await show('fault clear')).toBe(
-    lines('Nothing has changed.', 'Still frozen: broker 2. To resume: kafka-lab fault resume 2'),
+    lines('Nothing has changed.', 'Still paused: broker 2. To resume: kafka-lab fault resume 2'),
   );
 });
 
@@ -226,7 +226,7 @@ test('a partition is offline also while a broker that is down stays its leader',
   const { piped, show } = await cluster();
   await piped('fault pause 1 --after 1s', 'fault resume 1 --after 6s');
   expect(await show('clock advance 1m')).toContain(
-    'Broker 1 was frozen for a while.\nMeanwhile offline for 5.0 s: orders-0.',
+    'Broker 1 was paused for a while.\nMeanwhile offline for 5.0 s: orders-0.',
   );
   await piped('broker kill 1 --after 1s');
   expect(await show('clock advance 1m')).toContain('Meanwhile offline for 9.0 s: orders-0.');
@@ -267,7 +267,7 @@ describe("one of Kafka's tools", () => {
     expect((await type(alter('min.insync.replicas=3'))).err).toBe(
       lines(
         'kafka-lab: orders-0: 2 of 3 replicas are in sync.',
-        '  Writes with acks=all fail: they need 3.',
+        '  Writes with acks=all fail: they need 3. Consumers get nothing new.',
         '    broker 1  leader',
         '    broker 2  stopped',
         '    broker 3  in sync',

@@ -2,6 +2,8 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { displayWidth } from '../../../../src/base/text/columns';
 import { loadPaint } from '../../../../src/base/text/paint';
 import { english } from '../../../../src/base/text/phrase';
+import { noChange } from '../../../../src/features/views/description/forecast';
+import { descriptionOf } from '../../../../src/features/views/description/headline';
 import {
   type ClusterOverview,
   clusterOverview,
@@ -29,11 +31,13 @@ afterEach(() => {
 const overviewOf = (scope: OverviewScope = {}): ClusterOverview =>
   console.withSession((session) => session.read((view) => clusterOverview(view, { events: maxEvents, ...scope })));
 
+const description = () => console.withSession((session) => session.read((view) => descriptionOf(view, noChange)));
+
 /** The lines of a screen with this size. Checks the width of every line, except for events (they have a date). */
 async function screen(overview: ClusterOverview, columns: number, rows: number, options = initialOptions) {
   const paintAndLanguage = { paint: await loadPaint(undefined), translate: english };
   const lines = screenLines(
-    { overview, topicCounts: [], position: undefined, alerts: [], logLines: [] },
+    { overview, description: description(), topicCounts: [], position: undefined, alerts: [], logLines: [] },
     options,
     paintAndLanguage,
     {
@@ -62,6 +66,7 @@ describe('the screen', () => {
 
   test.each([60, 100, 200])('shows all important parts at %d columns', async (columns) => {
     const all = (await screen(overviewOf(), columns, 60)).join('\n');
+    expect(all).toMatch(/^broken-\d and broken-\d have no leader/);
     expect(all).toMatch(/^1 .* killed .*fenced/m);
     expect(all).toMatch(/^broken-\d+ +none +1 .*offline/m);
     expect(all).toMatch(/^quiet-0 +2 +2,3 +2,3 /m);
@@ -73,7 +78,14 @@ describe('the screen', () => {
   test('hides log lines before a failed broker, and shows the newest failure first', async () => {
     await console.ok('kafka-lab broker kill 2', 'kafka-lab clock advance 3s');
     const logLines = Array(2).fill({ timeMs: 0, node: 3, level: 'WARN', message: 'Connection failed' });
-    const content = { overview: overviewOf(), topicCounts: [], position: undefined, alerts: [], logLines };
+    const content = {
+      overview: overviewOf(),
+      description: description(),
+      topicCounts: [],
+      position: undefined,
+      alerts: [],
+      logLines,
+    };
     const style = { paint: await loadPaint(undefined), translate: english };
     const shown = (rows: number) => screenLines(content, initialOptions, style, { columns: 80, rows }).join('\n');
     expect(shown(24)).toMatch(/^2 +killed.*\n1 +killed/m);
@@ -90,7 +102,7 @@ describe('the screen', () => {
       return screenLines(content, options, style, { columns: 80, rows }).join('\n');
     };
     for (const rows of [10, 24]) {
-      expect(shown(rows, initialOptions)).toMatch(/^offline +2 +broken$/m);
+      expect(shown(rows, initialOptions)).toMatch(/^no leader +2 +broken$/m);
       expect(shown(rows, initialOptions)).toMatch(/^1 +killed|^Brokers: 1 killed/m);
     }
     expect(shown(18, { ...initialOptions, topic: 'broken' }).match(/^broken-\d /gm)).toHaveLength(10);

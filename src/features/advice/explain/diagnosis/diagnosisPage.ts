@@ -63,7 +63,7 @@ export function printForecast(printer: ExplainPrinter, lines: readonly ForecastL
 /** The forecast of the page, and what the longer trial of the symptom adds to it. */
 function* forecastOfDiagnosis(
   diagnosis: Diagnosis,
-  { isWhole, forecast = [] }: DiagnosisDetail,
+  { isWhole, groupsRows, forecast = [] }: DiagnosisDetail,
 ): Iterable<ForecastLine> {
   const { endsAtMs, lookedUntilMs, next, outcome, nowMs, subject } = diagnosis;
   const endMs = next === undefined ? endsAtMs : next?.atMs;
@@ -74,10 +74,10 @@ function* forecastOfDiagnosis(
   }
   yield* lines.sort(byRules(({ atMs }) => atMs ?? Infinity));
   if (lookedUntilMs) yield { text: horizonText(lookedUntilMs), tone: 'warning' };
-  const ownLoss = next && next.lostCount > 0 ? [lossText(next, topicOf(diagnosis))] : [];
   const hasToldLoss = lines.some(({ isLoss }) => isLoss);
-  for (const text of hasToldLoss && !isWhole ? [] : [...ownLoss, ...waitingLossTexts(outcome)])
-    yield { text, tone: 'bad' };
+  // It adds the values of the records, for which a full screen has no room.
+  if (next?.lostCount && !(hasToldLoss && groupsRows)) yield { text: lossText(next, topicOf(diagnosis)), tone: 'bad' };
+  for (const text of hasToldLoss && !isWhole ? [] : waitingLossTexts(outcome)) yield { text, tone: 'bad' };
   for (const text of outcome && isWhole ? outcomeTexts(outcome) : []) yield { text, tone: 'faint' };
 }
 

@@ -30,7 +30,9 @@ export function replicaState(view: StoredCluster, partition: Partition, id: numb
     ...(runs || isr.includes(id) || id === leader ? [role] : []),
     ...(runs ? [] : [[processWord(view, node)] as const]),
     ...diskWords(view, partition, node),
-    ...(view.faultSinceMs('slow-follower', String(id)) === undefined ? [] : [['slow'] as const]),
+    ...(view.faultSinceMs('slow-follower', String(id)) === undefined
+      ? []
+      : [[id === leader ? 'slow as a follower' : 'slow'] as const]),
     ...links,
     ...(runs && !view.isOffline(partition, id) ? workWords(view, partition, node, links.length > 0) : []),
   ];

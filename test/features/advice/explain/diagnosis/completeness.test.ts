@@ -55,7 +55,7 @@ describe.each(['', '--profile 2.8-zk'])('init %s', (profile) => {
     expect(named).toEqual(['not-running 2', 'throttle']);
     expect(repairs.map(({ kind }) => kind)).toEqual(['restore']);
     await lab.apply(repairs[0]);
-    await lab.run('assert "t-0 isr 1,2,3"');
+    await lab.run('assert "t-0 isr 1,2"');
   });
 
   test('a stopped broker is not blamed on a throttle or another broker, but the fix ends the throttle', async () => {
@@ -82,7 +82,7 @@ describe.each(['', '--profile 2.8-zk'])('init %s', (profile) => {
       ...restart,
     );
     for (const what of ['', 't'])
-      expect(await lab.run(`explain ${what}`)).toContain(isOn ? 'Without a fix: it leads again in' : setting);
+      expect(await lab.run(`explain ${what}`)).toContain(isOn ? 'the preferred leader leads again' : setting);
     await lab.apply((await lab.answer('t')).displacedLeaders.election);
     const rest = (await lab.answer()).displacedLeaders;
     if (isOn) await lab.run('clock advance 6m');

@@ -38,7 +38,9 @@ function lab() {
 test('an offsets topic with one replica is named everywhere, and more replicas repair it', async () => {
   const { init, run, data, write, diagnosis } = lab();
   const before = await init(oneOffsetsReplica, create('1:2:3'), 'produce t tea', 'status');
-  expect(before).toMatch(/1 partition Consumer groups cannot read\. .*factor=1 is below min\.insync\.replicas=2/);
+  expect(before).toMatch(
+    /^t-0 is healthy, but consumer groups cannot read\. .*factor=1 is below min\.insync\.replicas=2/,
+  );
   expect(await diagnosis('')).toEqual({ causes: ['few-replicas'], repairs: ['broker-settings'] });
   const consume = `kafka-console-consumer ${server} --topic t --group g --from-beginning --timeout-ms 5000`;
   expect(await run(consume)).toBe('');
@@ -122,11 +124,11 @@ test.each(['broker kill 1', 'fault pause 1'])('after %s, the controller sends no
   expect(after).not.toContain('broker 1: as the controller');
 });
 
-test('status names transactions in place of "no problems"', async () => {
+test('status names the transactions that fail beside healthy partitions', async () => {
   const { init } = lab();
   const topics = [create('3 --config cleanup.policy=compact', '__transaction_state'), create('1:2')];
   expect(await init('', ...topics, 'broker stop 3', 'status')).toMatch(
-    /1 topic, 1 partition Kafka's.* Transactions cannot/,
+    /^t-0 is healthy, but writes to Kafka's own.* Transactions cannot/,
   );
 });
 
@@ -139,7 +141,7 @@ test('with one of two voters dead, the majority is missing, and no unclean elect
 
 test('a broker without heartbeats that clients reach is not called silent', async () => {
   const status = await lab().init('', create('1:2:3'), 'fault cut 1 controllers', 'status');
-  expect(status).toMatch(/^(?!.*does not answer).*Broker 1 answers clients, but a cut link blocks its heartbeats/);
+  expect(status).toMatch(/^(?!.*does not answer).*the heartbeats of broker 1 do not arrive/);
 });
 
 test('a copy of a text with only dead brokers assumes the broker that has answered', async () => {
@@ -213,7 +215,7 @@ test('a group behind the log comes first, and its consumer reads again after the
   await init(oneBroker, create('1 --config retention.ms=60000'), 'produce t a b', `${consume} --from-beginning`);
   const strict = `${consume} --command-property auto.offset.reset=none`;
   expect(await run('clock advance 11m', 'produce t c', strict)).toBe('');
-  expect(await run('explain')).toMatch(/^Group g .* Fix: Move the group/);
+  expect(await run('explain')).toMatch(/^t-0 is healthy, but the offset of group g .* Fix: Move the group/);
   const [{ repairs }] = (await data('kafka-lab explain --line "OffsetOutOfRangeException: {t-0=1}"')).diagnoses;
   expect(await run(...repairs[0].commands.map((words) => words.join(' ')), strict)).toBe('c ');
 });
@@ -251,7 +253,7 @@ test('unused groups and a repeated cause are left out', async () => {
 test('two symptoms with one cause share their repair', async () => {
   const consumer = 'kafka-console-consumer --bootstrap-server localhost:9092 --topic t --timeout-ms 5000';
   const page = await lab().init('--profile 3.9-zk', create('1:2'), 'broker stop 2', consumer, 'explain');
-  expect(page).toMatch(/Consumer groups cannot read.* 1 partition replica out of sync/);
+  expect(page).toMatch(/^t-0 is under-replicated.* Also Consumer groups cannot read/);
   expect(page.match(/\$ kafka-lab broker start 2/g)).toHaveLength(1);
 });
 
@@ -294,7 +296,7 @@ test('the repair of a compose file serves a client on another computer', async (
 
 test.each([
   ['fault cut ID controllers', 'too few controllers reach each other'],
-  ['fault pause ID', 'a controller that is frozen'],
+  ['fault pause ID', 'a controller that is paused'],
   ['controller kill ID', 'too few controllers are running'],
 ])('after %s, a starting broker says: %s', async (fault, reason) => {
   const { init, succeed } = lab();

@@ -18,7 +18,7 @@ async function clusterAfter(...lines: string[]) {
 
 test('an unnoticed crash gets its fix, although another of its partitions gets a leader by itself', async () => {
   const { page } = await clusterAfter(create('orders', '3:1:2'), create('solo', '3'), 'fault pause 3');
-  expect(await page()).toMatch(/^solo-0 does not answer.*\$ kafka-lab fault resume 3/);
+  expect(await page()).toMatch(/^orders-0 and solo-0 do not answer.* For example solo-0 .*\$ kafka-lab fault resume 3/);
 });
 
 test('a fix clears the fault of a disk only once', async () => {
@@ -46,16 +46,16 @@ test("a list names the user's partitions before Kafka's own, and no sentence app
     'broker kill 2',
   );
   const text = await page();
-  expect(text).toMatch(/\d\d partitions leader does not answer kafka-lab explain orders-/);
+  expect(text).toMatch(/orders-1 leader does not answer kafka-lab explain orders-1 .*Kafka's own topics: /);
   expect(text.match(/ZooKeeper is down/g)).toHaveLength(1);
 });
 
 test('a screen names the causes of a lost quorum only once', async () => {
   const topics = [`${create('orders', '1:2:3,2:3:1,3:2:1')} ${minimum}`, create('logs', '2,3')];
   const { page } = await clusterAfter(...topics, 'broker stop 3', 'controller stop 101 102', 'broker kill 2');
-  const screen = vi.spyOn(ExplainPrinter.prototype, 'rowsLeft', 'get').mockReturnValue(22);
+  const screen = vi.spyOn(ExplainPrinter.prototype, 'answerRows', 'get').mockReturnValue(22);
   onTestFinished(() => screen.mockRestore());
   const text = await page({ showsOutput: true, shownColumns: 80, variables: { NO_COLOR: '1' } });
-  expect(text.match(/Controller 101 has been stopped/g)).toHaveLength(1);
-  expect(text).toMatch(/Also .*partitions? leader does not answer kafka-lab explain/);
+  expect(text.match(/controller 101/gi)).toHaveLength(1);
+  expect(text).toMatch(/Also .* leader does not answer kafka-lab explain/);
 });

@@ -18,8 +18,8 @@ async function afterStart(catchUp: string, rate: number) {
 
 it('waits for a long catch-up, says so, and does not blame an idle throttle', async () => {
   const say = await afterStart('10m', 10_000_000);
-  expect(await say('explain t-0 --all')).toContain('Without a fix: it leads again in');
-  expect(await say('explain')).toContain('Without a fix: it ends in 10 min');
+  expect(await say('explain t-0 --all')).toContain('the preferred leader leads again');
+  expect(await say('explain')).toContain('In 10 min, all replicas of t-0 are in sync.');
   expect(await say('rehearse restart 1 --no-require-safe')).toMatch(
     /In sync again after 10 min: broker 2\. An earlier stop/,
   );

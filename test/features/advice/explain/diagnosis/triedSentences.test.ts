@@ -72,7 +72,7 @@ test('an end without a command names the records that it loses', async () => {
   plan('orders', [1, 2, 3]);
   await run('produce orders coffee tea --acks 1', 'clock advance 60s', move);
   const page = await run(`kafka-leader-election ${server} --election-type preferred --all-topic-partitions`, 'explain');
-  expect(page).toContain('If you only wait, you lose 2 records after an acknowledgement (orders-0).');
+  expect(page).toMatch(/If nobody acts .*In [\d.]+ s, orders-0 loses 2 acknowledged records\./);
   expect(page).not.toContain('You can wait');
   expect(await run('clock advance 46s', 'ledger orders --summary')).toContain('2 lost');
 });

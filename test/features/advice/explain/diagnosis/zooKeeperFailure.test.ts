@@ -23,7 +23,7 @@ async function clusterAfter(commands: readonly string[], profile = '3.9-zk') {
 
 test.each([
   ['ZooKeeper is down', ['zookeeper stop'], 'stopped', ['kafka-lab zookeeper start']],
-  ['ZooKeeper is frozen', ['fault pause zookeeper'], 'paused', ['kafka-lab fault resume zookeeper']],
+  ['ZooKeeper is paused', ['fault pause zookeeper'], 'paused', ['kafka-lab fault resume zookeeper']],
   ['ZooKeeper has lost its data', emptying, 'running', []],
 ])('every view says "%s", and blames no link', async (problem, commands, process, fixes) => {
   const { lab, data, run } = await clusterAfter([...commands, 'broker kill 2']);

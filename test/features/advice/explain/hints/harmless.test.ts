@@ -89,7 +89,7 @@ it('blames no healthy controller for a write that waits', async () => {
     'clock advance 10s',
   );
   const { out } = await succeed('kafka-lab explain pay-0');
-  expect(out).toContain('Writes to pay-0 with acks=all wait');
+  expect(out).toContain('pay-0 delays writes with acks=all');
   expect(out).not.toContain('controller');
 });
 

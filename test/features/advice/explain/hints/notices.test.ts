@@ -93,7 +93,7 @@ it.each(['2.8-zk', '4.3-kraft'])('%s: status and explain say that groups cannot 
   await succeed('kafka-lab produce t a');
   await succeed(`kafka-console-consumer ${server} --topic t --group g --from-beginning --max-messages 1`);
   await succeed(`kafka-configs ${server} --alter --topic __consumer_offsets --add-config min.insync.replicas=3`);
-  expect((await succeed('kafka-lab status')).out).toContain('no problems');
+  expect((await succeed('kafka-lab status')).out).toContain('is healthy.');
   await succeed('kafka-lab broker stop 3');
   await run(`kafka-consumer-groups ${server} --group g --topic t --reset-offsets --to-earliest --execute`);
   expect((await succeed(`kafka-consumer-groups ${server} --group g --describe`)).out).toMatch(/ t +0 +1 +1 /);
@@ -112,7 +112,7 @@ it('status names the trap of a grown offsets topic', async () => {
   await succeed(`kafka-console-consumer ${server} --topic t --group g --from-beginning --max-messages 1`);
   await succeed(`kafka-topics ${server} --alter --topic __consumer_offsets --partitions 60`);
   expect((await data('kafka-lab status')).internalTopicTraps).toMatchObject([{ kind: 'grown', partitions: 60 }]);
-  expect((await succeed('kafka-lab status')).out).not.toContain('no problems');
+  expect((await succeed('kafka-lab status')).out).not.toContain('is healthy.');
 });
 
 it('explain says what it does not know', async () => {

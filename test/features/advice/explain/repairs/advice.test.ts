@@ -36,9 +36,9 @@ test('produce warns about options that need a transaction, and still writes', ()
   expect(sandbox.run('kafka-lab produce orders a').stderr).toBe('');
 });
 
-test('fault pause says that a frozen broker is frozen, not that it does not run', () => {
+test('fault pause says that a paused broker is paused, not that it does not run', () => {
   sandbox.run('kafka-lab fault pause 3');
-  expect(sandbox.run('kafka-lab fault pause 3').stderr).toBe('broker 3 is already frozen\n');
+  expect(sandbox.run('kafka-lab fault pause 3').stderr).toBe('broker 3 is already paused\n');
 });
 
 test("the shell's history file does not grow without end over many short runs", () => {
