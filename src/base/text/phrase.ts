@@ -88,6 +88,10 @@ export const english: Translator = createTranslator((sentence) => sentence);
 /** Equal for two phrases with the same sentence and the same values. It tells whether a text was said already. */
 export const phraseKey = (phrase: Phrase): string => JSON.stringify(phrase);
 
+export function distinctPhrases<Some extends Phrase>(phrases: readonly Some[]): readonly Some[] {
+  return [...new Map(phrases.map((phrase) => [phraseKey(phrase), phrase])).values()];
+}
+
 /** A text that is printed unchanged, because it comes from Kafka or a library, or is already translated. */
 export const verbatim = (text: string): Message => ['{0}', text];
 

@@ -99,12 +99,12 @@ function hasChangingTimer(view: StoredCluster): boolean {
   });
 }
 
-type State = Pick<AlikePartitions, 'topic' | 'effect' | 'leader'> & { readonly partition: number };
+type State = Pick<AlikePartitions, 'topic' | 'effect' | 'leader' | 'isr'> & { readonly partition: number };
 
 function statesIn(view: StoredCluster): ReadonlyMap<string, State> {
   const states = new Map<string, State>();
-  for (const { topic, numbers, effect, leader } of describePartitions(view)) {
-    for (const partition of numbers) states.set(`${topic}-${partition}`, { topic, partition, effect, leader });
+  for (const { topic, numbers, effect, leader, isr } of describePartitions(view)) {
+    for (const partition of numbers) states.set(`${topic}-${partition}`, { topic, partition, effect, leader, isr });
   }
   return states;
 }
@@ -131,7 +131,8 @@ function watchCopy(copy: ClusterSession): Forecast {
     if (!hasChangingTimer(view) || !waitOnCopy(copy, () => view.past.nextOffset() > firstOffset)) return { changes };
     // Further timers may be due at the same instant.
     copy.advance(0);
-    const [newStates, newLosses, unclean] = [statesIn(view), lossesIn(view), uncleanlyElected(view, firstOffset)];
+    const [newStates, newLosses] = [statesIn(view), lossesIn(view)];
+    let unclean: ReadonlySet<string> | undefined;
     const lostCounts = addedLosses(losses, newLosses);
     for (const [name, { topic, partition, effect, leader }] of newStates) {
       const before = states.get(name);
@@ -143,12 +144,14 @@ function watchCopy(copy: ClusterSession): Forecast {
       if (isTold) changed.add(name);
       if (isTold && fails(effect)) failed.add(name);
       const isElected = leader !== before.leader && leader !== noLeader;
+      // Most elections stay in the ISR, and then the records need not be read.
+      if (isElected && !before.isr.includes(leader)) unclean ??= uncleanlyElected(view, firstOffset);
       changes.push({
         topic,
         numbers: [partition],
         atMs: view.nowMs,
         ...(isTold && { effects: { before: before.effect, after: effect } }),
-        ...(isElected && { election: { leader, isUnclean: unclean.has(name) } }),
+        ...(isElected && { election: { leader, isUnclean: unclean?.has(name) === true } }),
         lostRecords,
       });
     }

@@ -28,7 +28,7 @@ import { descriptionOf } from '../description/headline';
 import { statusLines } from './draw';
 import { lastEvents, toldEvents } from './events';
 import { largeStatusLines } from './largeStatus';
-import { inFooter, noOmissions } from './omissions';
+import { noOmissions } from './omissions';
 import { type ClusterOverview, clusterOverview } from './overview';
 import { withTimerPlan } from './scheduled';
 import { layoutOfList, layoutWithAll, type StatusLayout } from './screen';

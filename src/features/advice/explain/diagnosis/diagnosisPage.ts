@@ -1,6 +1,6 @@
 import { byRules } from '../../../../base/orderedRules';
 import { groupBy } from '../../../../base/protocol/perTopic';
-import { joinPhrases, type Phrase, phraseKey } from '../../../../base/text/phrase';
+import { distinctPhrases, joinPhrases, type Phrase } from '../../../../base/text/phrase';
 import type { ForecastLine } from '../../../views/description/forecastText';
 import { forecastTitle, timed } from '../../../views/description/forecastText';
 import { lossText } from '../partition/newLeader';
@@ -86,8 +86,7 @@ export function joinedDiagnoses(diagnoses: readonly Diagnosis[]): readonly Diagn
   const keyOf = ({ because, endsAtMs, next, repairs }: Diagnosis) => JSON.stringify([because, endsAtMs, next, repairs]);
   return Array.from(groupBy(diagnoses, keyOf).values(), (alike) => {
     const troubles = alike.flatMap((each) => each.troubles ?? []);
-    const all = alike.flatMap((each) => each.sentences);
-    const sentences = [...new Map(all.map((sentence) => [phraseKey(sentence), sentence])).values()];
+    const sentences = distinctPhrases(alike.flatMap((each) => each.sentences));
     return { ...alike[0]!, sentences, ...(troubles.length > 0 && { troubles }) };
   });
 }

@@ -1,5 +1,5 @@
 import type { Phrase } from '../../../../base/text/phrase';
-import { joinPhrases } from '../../../../base/text/phrase';
+import { distinctPhrases, joinPhrases } from '../../../../base/text/phrase';
 import { dirsWithFault } from '../../../../sim/cluster/fullDisks';
 import { isFetching } from '../../../../sim/log/replication';
 import { isCatchingUp } from '../../../../sim/model/catchUp';
@@ -17,15 +17,18 @@ import { throttleObstacle } from '../../obstacles/replicaObstacles';
 import { isUnreachable } from './clientReach';
 import { syncStateOf } from './replicaRole';
 
-/** A replica's role, and then everything that is wrong with its process, its disk and its links. */
-export function replicaState(view: StoredCluster, partition: Partition, id: number): Phrase {
+/**
+ * A replica's role, and then everything that is wrong with its process, its disk and its links.
+ * @param namesPeers false leaves out the other end of a link
+ */
+export function replicaState(view: StoredCluster, partition: Partition, id: number, namesPeers: boolean): Phrase {
   const { leader, isr } = partition;
   const node = view.node(id);
   const role: Phrase = id === leader ? ['leader'] : syncStateOf(partition, id);
   // With ZooKeeper, a list of replicas can contain a broker that never existed.
   if (!node) return isr.includes(id) ? ['{0}, {1}', role, ['stopped']] : ['stopped'];
   const runs = node.process === 'running';
-  const links = linkWords(view, partition, id);
+  const links = linkWords(view, partition, id, namesPeers);
   const words: readonly Phrase[] = [
     ...(runs || isr.includes(id) || id === leader ? [role] : []),
     ...(runs ? [] : [[processWord(view, node)] as const]),
@@ -64,15 +67,17 @@ export function hasEmptiedDisk(view: StoredCluster, partition: Partition, node: 
 }
 
 /** A link between two replicas is named once, in the row of the node that the fault names first. */
-function linkWords(view: ClusterView, { replicas }: Partition, id: number): readonly Phrase[] {
+function linkWords(view: ClusterView, { replicas }: Partition, id: number, namesPeers: boolean): readonly Phrase[] {
   const words: Phrase[] = [];
   for (const fault of view.faults().map(parseFault)) {
     if (fault.kind !== 'cut' && fault.kind !== 'delay') continue;
     if (fault.node !== id && (fault.other !== id || replicas.includes(fault.node))) continue;
     const peer = peerName(view, fault.node === id ? fault.other : fault.node);
-    words.push([fault.kind === 'cut' ? 'cut off from {0}' : 'slow link to {0}', peer]);
+    const [short, long] =
+      fault.kind === 'cut' ? (['cut off', 'cut off from {0}'] as const) : (['slow link', 'slow link to {0}'] as const);
+    words.push(namesPeers ? [long, peer] : [short]);
   }
-  return words;
+  return distinctPhrases(words);
 }
 
 /** What a running broker does with its replica. @param hasLinkFault the row names a link already */

@@ -16,6 +16,8 @@ import { recordText } from './recordText';
 /** No row has room for more records, so the others are not read. */
 const maxRecords = 16;
 const maxValueColumns = 14;
+/** A wider state would leave the records no room. */
+const maxStateColumns = 40;
 const indent = '    ';
 const highWatermarkSign = '|';
 
@@ -99,7 +101,9 @@ function paintedRole(view: StoredCluster, partition: Partition, id: number, { pa
   const isLeader = id === partition.leader;
   const runs = isFetching(view, id) && !view.isOffline(partition, id);
   const isCutOff = runs && isLeader && !isOpenToClients(view, id);
-  const [text, works] = [translate(replicaState(view, partition, id)), runs && !isCutOff];
+  const whole = translate(replicaState(view, partition, id, /* namesPeers */ true));
+  const text = displayWidth(whole) <= maxStateColumns ? whole : translate(replicaState(view, partition, id, false));
+  const works = runs && !isCutOff;
   const keepsUp = isLeader || (partition.isr.includes(id) && !hangingFollowers(view, partition).includes(id));
   const colour = keepsUp ? paint.good : paint.warning;
   const painted = (works ? colour : paint.bad)(text);
