@@ -181,7 +181,7 @@ test('settle waits until a running preferred leader leads again, but does not wa
   expect(await data('kafka-lab status')).toMatchObject({ partitions: [{ leader: 1 }] });
 });
 
-test('status lists the worst partitions first and counts internal ones apart; unknown topics are refused', async () => {
+test('status lists the partitions by name in JSON, and counts internal ones apart; unknown topics are refused', async () => {
   await lastOutputOf(
     'kafka-lab init --seed 7',
     `${create} a --replica-assignment 2:3`,
@@ -191,7 +191,7 @@ test('status lists the worst partitions first and counts internal ones apart; un
     'kafka-lab clock advance 20s',
   );
   const status = await data<{ partitions: readonly { topic: string }[] }>('kafka-lab status');
-  expect(status.partitions.map(({ topic }) => topic)).toEqual(['b', 'a']);
+  expect(status.partitions.map(({ topic }) => topic)).toEqual(['a', 'b']);
   expect(status).toMatchObject({ partitionCount: 2, problems: { offline: 1 }, internal: { partitionCount: 50 } });
   expect(await data('kafka-lab status --topic a')).toMatchObject({ partitionCount: 1, problems: { offline: 0 } });
   for (const command of ['events --topic nope', 'status --topic nope', 'ledger nope'])

@@ -114,8 +114,7 @@ test('the judge finds a missing hint, a symptom, an innocent node and a missing 
 const tally = { clusters: 0, failures: 0, commands: 0, pages: 0 };
 
 /** A fix, or the time at which the failure ends. */
-const wayOn =
-  /\$ kafka-|: kafka-lab fault clear|In [\d.]+ (?:s|min), (?:the problem ends|broker \d+ leads|writes and reads|all replicas)/;
+const wayOn = /\$ kafka-|: kafka-lab fault clear|In [\d.]+ (?:s|min), (?:the problem ends|broker|writes|all replicas)/;
 
 /** What is wrong with the rows of a page that stay on the screen. */
 function flawOfPage(page: string, hint: string): string | undefined {

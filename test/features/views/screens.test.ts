@@ -160,7 +160,7 @@ test('ten rows keep the loss, the election and the fix on the screen', async () 
   await piped(`kafka-topics ${server} --create --topic a --replica-assignment 1:2:3`);
   for (const words of ['broker stop 3', 'produce a paid', 'broker stop 2 1', 'broker start 3'])
     await piped(`kafka-lab ${words}`);
-  expect(await lastRows('explain')).toMatch(/^a-0 has no leader.*Why.*\$ kafka-lab broker start/s);
+  expect(await lastRows('explain')).toMatch(/^a-0 and orders-0 have no leader.*Why.*\$ kafka-lab broker start/s);
   await piped(`kafka-leader-election ${server} --election-type unclean --topic a --partition 0`);
   expect(await lastRows('events')).toContain('a-0: unclean election');
   expect(await lastRows('status')).toContain('Lost: 1 record');

@@ -68,7 +68,7 @@ function printPlan(context: CliContext, name: string, kind: PlanKind): undefined
     return isBelowMinIsr(view, partition) ? moreReplicas(view, underMinimumLike(view, partition)) : undefined;
   });
   if (!repair?.plan) throw new CliRefusal(['{0} has no such fix now. See: {1}', name, explainCommand(name)]);
-  context.print(`${repair.plan}\n`);
+  context.print(repair.plan);
 }
 
 /** The usual advice, `kafka-lab init`, would make a healthy cluster with nothing to explain. */

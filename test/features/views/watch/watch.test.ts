@@ -105,7 +105,7 @@ describe('the screen', () => {
       expect(shown(rows, initialOptions)).toMatch(/^no leader +2 +broken$/m);
       expect(shown(rows, initialOptions)).toMatch(/^1 +killed|^Brokers: 1 killed/m);
     }
-    expect(shown(18, { ...initialOptions, topic: 'broken' }).match(/^broken-\d /gm)).toHaveLength(10);
+    expect(shown(18, { ...initialOptions, topic: 'broken' }).match(/^broken-\d {2}/gm)).toHaveLength(10);
     expect(shown(24, { ...initialOptions, scrollOffset: 1 })).not.toContain('Topics');
   });
 
@@ -119,7 +119,7 @@ describe('the screen', () => {
       expect(lines.at(-1)).toContain('q quit');
       // A smaller screen may have no space for partitions.
       if (rows < 12) continue;
-      const partitions = lines.filter((line) => /^(?:broken|quiet)-\d+ +/.test(line));
+      const partitions = lines.filter((line) => /^(?:broken|quiet)-\d+ {2}/.test(line));
       expect(partitions[0]).toContain('offline');
       const { partitionCount } = overviewOf();
       if (partitions.length < partitionCount) expect(lines).toContain(`... ${partitionCount - partitions.length} more`);
