@@ -8,10 +8,6 @@ import { example } from './help';
 /** The page loads this code only when a visitor needs it. */
 const loadRehearsals = () => import('../features/advice/rehearse/rehearse');
 
-function requireSafeOption(): Option {
-  return new Option('--require-safe', 'exit with code 1 if the verdict is "not safe" or "unknown" (the default)');
-}
-
 function anyVerdictOption(): Option {
   return new Option('--no-require-safe', 'exit with code 0 also if the verdict is "not safe" or "unknown"');
 }
@@ -38,7 +34,6 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
       rack,
     ])
     .option('--all', 'print all lines of a long list')
-    .addOption(requireSafeOption())
     .addOption(anyVerdictOption())
     .addOption(formatOption())
     .addHelpText(
@@ -55,7 +50,6 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
     .description('restart the brokers one after another, and show what is interrupted meanwhile')
     .option('--safe-order', 'choose the order: lagging brokers first, the controller last')
     .option('--all', 'print all lines of a long list')
-    .addOption(requireSafeOption())
     .addOption(anyVerdictOption())
     .addOption(formatOption())
     .addHelpText(
@@ -77,7 +71,6 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
     .option('--throttle <bytes>', 'bytes per second that each broker may send and receive', wholeNumber(1))
     .option('--additional', 'start the plan although another reassignment is running')
     .option('--all', 'print all lines of a long list')
-    .addOption(requireSafeOption())
     .addOption(anyVerdictOption())
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab rehearse reassign plan.json --throttle 50000000'))

@@ -24,7 +24,7 @@ test.each([
       await searchLab(lab, { includes, choose: (count) => (isLast ? count - 1 : 0), editLab }, tally);
     return tally.faults.join('\n');
   };
-  expect(await faultsWith((text) => text.replace('harmless: strict\n', ''))).toContain(`passes after "${act}"`);
+  expect(await faultsWith((text) => text.replace('harmless: true\n', ''))).toContain(`passes after "${act}"`);
   expect(await faultsWith(String)).toBe('');
 });
 

@@ -95,8 +95,6 @@ export const verdictSentences = {
     'kafka-server-stop이 이 서버의 브로커를 모두 종료했습니다: {0}. 뒤에 적은 숫자는 무시됩니다.',
   "kafka-lab's drawing:": 'kafka-lab이 그린 그림:',
   'An existing problem: {0}': '이미 있는 문제: {0}',
-  'exit with code 1 if the verdict is "not safe" or "unknown" (the default)':
-    '판정이 "안전하지 않음"이나 "알 수 없음"이면 종료 코드 1로 끝냅니다(기본값)',
   'exit with code 0 also if the verdict is "not safe" or "unknown"':
     '판정이 "안전하지 않음"이나 "알 수 없음"이어도 종료 코드 0으로 끝냅니다',
   'This {0} is simulated by kafka-lab, and the PATH also has a real Kafka in {1}':

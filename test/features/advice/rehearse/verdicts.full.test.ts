@@ -177,7 +177,7 @@ describe('a copy with all facts', () => {
   test.each(['--profile 2.8-zk', '--profile 3.9-kraft', '--combined'])('is safe with %s', (options) => {
     simulate(options);
     copyWithAllFacts();
-    expect(lab('rehearse restart --safe-order --require-safe')).toMatchObject({
+    expect(lab('rehearse restart --safe-order')).toMatchObject({
       stdout: expect.stringMatching(/^A safe order: .*\nVerdict: safe\n/),
       exitCode: 0,
     });
@@ -275,7 +275,7 @@ describe('a copy of kafka-topics --describe alone', () => {
       });
     }
     expect(unknownFacts('lose 4 5')).toEqual(['topics', 'brokers', 'settings', 'minIsr', 'quorum', 'controllerRoles']);
-    expect(lab('rehearse lose 4 5 --require-safe')).toMatchObject({
+    expect(lab('rehearse lose 4 5')).toMatchObject({
       stdout: expect.stringContaining('  kafka-configs --describe --all --entity-type brokers\n'),
       exitCode: 1,
     });

@@ -121,7 +121,7 @@ describe('these ways pass', () => {
 });
 
 describe('a topic that refuses writes', () => {
-  const front = 'harmless: strict';
+  const front = 'harmless: true';
   const stopTwo = 'kafka-lab broker stop 2 3';
 
   test.each([
@@ -188,7 +188,7 @@ test.each([
   [alter('--topic orders --add-config delete.retention.ms=5'), 'its delete.retention.ms is 5 instead of 86400000'],
 ])('a harmless lab stays open after %s, unless its solution does so too', async (command, text) => {
   expect(await verdictAfter(await inOwnLab(), command)).toContain(text);
-  const front = 'harmless: strict';
+  const front = 'harmless: true';
   expect(await verdictAfter(await inOwnLab({ front }), command)).toContain(text);
   expect(await verdictAfter(await inOwnLab({ front, solution: [command] }), command)).toContain('Step 1 is done');
 });

@@ -151,7 +151,7 @@ export class LabFolder {
    */
   importFiles(files: Readonly<Record<string, Uint8Array>>): boolean {
     const progress = parseProgress(jsonValueOf(toText(files[progressName] ?? Uint8Array.of())));
-    const { lab } = readLab(lenientLabText(files[markdownName] ?? Uint8Array.of()));
+    const { lab } = readLab(storedLabText(files[markdownName] ?? Uint8Array.of()));
     const cluster = files[swapName(presentName)];
     if (!progress || !cluster || !lab) return false;
     const ids = [lab.frontMatter.id, ownId(lab.frontMatter.id)];
@@ -196,7 +196,7 @@ export class LabFolder {
   }
 
   get text(): string {
-    return lenientLabText(fileSystem().read(this.markdownPath));
+    return storedLabText(fileSystem().read(this.markdownPath));
   }
 
   /** The files that the set-up has written. */
@@ -253,4 +253,9 @@ function isLabFile(path: string): boolean {
 
 function stepStartName(step: number): string {
   return `step-${step}.db`;
+}
+
+/** The text of a started lab. One that a release before 4.0.0 has stored may have `strict` for `true`. */
+function storedLabText(bytes: Uint8Array): string {
+  return lenientLabText(bytes).replace(/^(harmless:\s*)(["']?)strict\2/m, '$1true');
 }

@@ -76,11 +76,7 @@ export const labFields: Fields<FrontMatter> = {
   combined: yesOrNo(false),
   reasons: yesOrNo(true),
   operator: yesOrNo(false),
-  harmless: field<boolean>(
-    ['{0} or {1}', 'true, false', 'strict'],
-    (value) => (typeof value === 'boolean' || value === 'strict' ? value !== false : undefined),
-    false,
-  ),
+  harmless: yesOrNo(false),
   seed: field(['a whole number'], wholeNumber(0, Number.MAX_SAFE_INTEGER), 7),
   clock: field(
     ['{0} or {1}', 'manual', 'script'],

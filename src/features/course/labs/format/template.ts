@@ -21,7 +21,7 @@ minutes: 10
 profiles: [4.3-kraft]
 brokers: 3
 seed: 7
-harmless: strict
+harmless: true
 requires: [a-topic]
 teaches: []
 ---
