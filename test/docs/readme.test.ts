@@ -15,7 +15,7 @@ const { scripts } = JSON.parse(read('package.json'));
 test.each(['README.md', 'README.ko.md'])('the first 30 lines of %s start the project and show a failover', (page) => {
   const firstScreen = read(page).split('\n').slice(0, 30);
   expect(firstScreen.join('\n')).toMatch(
-    /Docker Compose.*clients\.md.*loss\.(?:ko\.)?svg.*Node.*npm start.*broker stop 1.*--describe.*Leader: 2/s,
+    /Docker Compose.*kafka-lab learn.*clients\.md.*loss\.(?:ko\.)?svg.*\(#(?:install|설치)\).*Node.*npm start.*broker stop 1.*--describe.*Leader: 2/s,
   );
   expect(firstScreen.join('\n')).not.toMatch(/elr|kraft/i);
   const tour = page === 'README.md' ? 'npm start' : 'npm start -- --lang ko';
@@ -24,10 +24,10 @@ test.each(['README.md', 'README.ko.md'])('the first 30 lines of %s start the pro
 });
 
 test.each(['README.md', 'README.ko.md'])(
-  '%s shows the limits after the first example, and then the three uses, the course and the installation',
+  '%s has the whole story, and then the course, the tests, the installation and the limits',
   (page) => {
     expect(read(page)).toMatch(
-      /npm start.*Leader: 2.*macOS.*Leader: none.*undo.*kafka-lab test.*kafka-lab learn.*--global.*toMatchSnapshot/s,
+      /npm start.*Leader: 2.*Leader: none.*undo.*reset.* {4}kafka-lab learn.*kafka-lab test.*--global.*toMatchSnapshot.*macOS/s,
     );
   },
 );

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { withSimulatedClock } from '../readmeStory.mjs';
 
 const readme = readFileSync(join(import.meta.dirname, '..', '..', 'README.md'), 'utf8');
-const [beforeSnapshotTest, fromSnapshotTest] = readme.split(/^## A snapshot test$/m);
+const [beforeSnapshotTest, fromSnapshotTest] = readme.split(/^### A snapshot test$/m);
 const storyLines = [...beforeSnapshotTest.matchAll(/^```console\n(.*?)^```/gms)].flatMap(([, block]) =>
   block.trimEnd().split('\n'),
 );

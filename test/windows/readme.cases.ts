@@ -68,7 +68,7 @@ async function followReadme(computer: Computer, type: (line: string) => Promise<
     const { stdout, stderr, exitCode } = await type(withSimulatedClock(line));
     assert.deepEqual({ line, output: withoutEndSpaces(stdout + stderr), exitCode }, { line, output, exitCode: 0 });
   }
-  computer.write('crash.sh', blocksIn('sh')[0]!);
+  computer.write('failover.sh', blocksIn('sh')[0]!);
   for (const line of laterLines) {
     const { stderr, exitCode } = await type(line);
     assert.deepEqual({ line, stderr, exitCode }, { line, stderr: '', exitCode: 0 });
