@@ -41,7 +41,7 @@ const forCommands = [
 ];
 
 /**
- * What each folder of src may import (see docs/ARCHITECTURE.md): a group, a folder or a file. Every folder may
+ * What each folder of src may import (see ARCHITECTURE.md): a group, a folder or a file. Every folder may
  * import the files that lie directly in base.
  */
 const allowedImports: Readonly<Record<string, readonly string[]>> = {
@@ -406,8 +406,8 @@ describe('the folders of src', () => {
     expect(wrong.map(({ path, target }) => `${path} -> ${target}`)).toEqual([]);
   });
 
-  test('are all in docs/ARCHITECTURE.md', () => {
-    const page = readFileSync(join(projectFolder, 'docs/ARCHITECTURE.md'), 'utf8');
+  test('are all in docs/contributing/ARCHITECTURE.md', () => {
+    const page = readFileSync(join(projectFolder, 'docs/contributing/ARCHITECTURE.md'), 'utf8');
     const isNamed = (folder: string) => page.includes(`\`${basename(folder)}\``);
     const folders = Object.keys(allowedImports).filter((folder) => folder.split('/').length <= 3);
     expect([...layers.flat(), ...featureGroups, ...folders].filter((folder) => !isNamed(folder))).toEqual([]);

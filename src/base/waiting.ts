@@ -1,5 +1,5 @@
 // Code that may wait for the cluster's clock is a generator, and its caller writes `yield*` where it would write
-// `await`. docs/ARCHITECTURE.md gives the reason, and storage/sessions/waits has the rule.
+// `await`. docs/contributing/ARCHITECTURE.md gives the reason, and storage/sessions/waits has the rule.
 
 /** What the work waits for. The `yield` returns the result of `begin`. */
 export interface Wait {

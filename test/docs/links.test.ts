@@ -41,7 +41,7 @@ test('the pages of the package link only to files of the package', () => {
   expect(packedPages).toContain('docs/guide/install.md');
   // That page links to the sources, and the manual says that it is only in the repository.
   const outside = packedPages.flatMap(linksOf).filter(({ target }) => !isPacked(target));
-  expect(outside.map(({ target }) => target)).toEqual(['docs/ARCHITECTURE.md']);
+  expect(outside.map(({ target }) => target)).toEqual(['docs/contributing/ARCHITECTURE.md']);
 });
 
 test('every page is at most two clicks from the README', () => {
@@ -54,18 +54,18 @@ test('every page is at most two clicks from the README', () => {
   expect(pages.filter((page) => page !== 'README.md' && !reached.includes(page))).toEqual([]);
 });
 
-test.each([[['docs/ARCHITECTURE.md', 'docs/CODE_INDEX.md']], [['docs/CONTRIBUTING.md', 'docs/RECIPES.md']]])(
-  'the paths in %s exist',
-  (group) => {
-    const paths = Array.from(
-      group
-        .map(read)
-        .join('')
-        .matchAll(/`((?:base|sim|host|storage|kafka|features|cli|src|test|scripts)\/[\w/.-]+)`/g),
-      ([, path]) => path,
-    );
-    expect(paths.length).toBeGreaterThan(10);
-    const exists = (path) => ['', 'src'].some((top) => existsSync(join(projectFolder, top, path)));
-    expect(paths.filter((path) => !exists(path) && !exists(`${path}.ts`))).toEqual([]);
-  },
-);
+test.each([
+  [['docs/contributing/ARCHITECTURE.md', 'docs/contributing/CODE_INDEX.md']],
+  [['docs/contributing/CONTRIBUTING.md', 'docs/contributing/RECIPES.md']],
+])('the paths in %s exist', (group) => {
+  const paths = Array.from(
+    group
+      .map(read)
+      .join('')
+      .matchAll(/`((?:base|sim|host|storage|kafka|features|cli|src|test|scripts)\/[\w/.-]+)`/g),
+    ([, path]) => path,
+  );
+  expect(paths.length).toBeGreaterThan(10);
+  const exists = (path) => ['', 'src'].some((top) => existsSync(join(projectFolder, top, path)));
+  expect(paths.filter((path) => !exists(path) && !exists(`${path}.ts`))).toEqual([]);
+});

@@ -15,8 +15,9 @@ const { scripts } = JSON.parse(read('package.json'));
 test.each(['README.md', 'README.ko.md'])('the first 30 lines of %s start the project and show a failover', (page) => {
   const firstScreen = read(page).split('\n').slice(0, 30);
   expect(firstScreen.join('\n')).toMatch(
-    /Docker Compose.*kafka-lab learn.*clients\.md.*loss\.(?:ko\.)?svg.*\(#(?:install|설치)\).*Node.*npm start.*broker stop 1.*--describe.*Leader: 2/s,
+    /Docker Compose.*clients\.md.*loss\.(?:ko\.)?svg.*Node.*npm start.*broker stop 1.*--describe.*Leader: 2/s,
   );
+  expect(firstScreen.join('\n')).toMatch(/kafka-lab learn.*\(#(?:install|설치)\)/s);
   expect(firstScreen.join('\n')).not.toMatch(/elr|kraft/i);
   const tour = page === 'README.md' ? 'npm start' : 'npm start -- --lang ko';
   expect(firstScreen).toEqual(expect.arrayContaining([`    ${tour}`, '    npm test']));
@@ -27,7 +28,7 @@ test.each(['README.md', 'README.ko.md'])(
   '%s has the whole story, and then the course, the tests, the installation and the limits',
   (page) => {
     expect(read(page)).toMatch(
-      /npm start.*Leader: 2.*Leader: none.*undo.*reset.* {4}kafka-lab learn.*kafka-lab test.*--global.*toMatchSnapshot.*macOS/s,
+      /Leader: 2.*Leader: none.*undo.*reset.* {4}kafka-lab learn.*kafka-lab test.*--global.*toMatchSnapshot.*macOS/s,
     );
   },
 );

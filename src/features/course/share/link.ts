@@ -3,7 +3,7 @@ import type { ClockMode } from '../../../storage/sessions/clock';
 import { maxStretchesSize, type Stretch } from '../../../storage/sessions/stretches';
 import type { CliContext } from '../../common/command/context';
 
-// docs/CODE_INDEX.md has the format. Later releases must open every link that an earlier one has made.
+// docs/contributing/CODE_INDEX.md has the format. Later releases must open every link that an earlier one has made.
 
 export const linkFormat = 1;
 
