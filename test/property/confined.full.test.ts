@@ -76,7 +76,7 @@ function lineOf(attempts: readonly string[]): string {
   return [...parts, 'true'].join('; ');
 }
 
-/** Every command and every form of the grammar once. A long run also has each of their options. */
+/** Every command and every form of the grammar once. A long run also has every option of each tool. */
 function allAttempts(): readonly string[] {
   const callsOf = (definitions: readonly Definition[], count: number) =>
     definitions.flatMap((definition) => {
@@ -85,7 +85,7 @@ function allAttempts(): readonly string[] {
       return (aims.length > 0 ? aims : [undefined]).map((aim) => generator.wrapped(generator.call(definition, aim)));
     });
   return generator.shuffled([
-    ...callsOf(own, isLong ? Number.POSITIVE_INFINITY : 2),
+    ...callsOf(own, Number.POSITIVE_INFINITY),
     ...callsOf(tools, isLong ? Number.POSITIVE_INFINITY : 1),
     ...callsOf([...dockerCommands(), ...shellCommands()], isLong ? 8 : 1),
     ...Array.from({ length: isLong ? 10 : 1 }, () => generator.forms()).flat(),
