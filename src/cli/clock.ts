@@ -5,7 +5,7 @@ import { advanceClock, chooseClockMode, showClock } from '../features/operations
 import { type SettleOptions, settleCluster } from '../features/operations/clock/settle';
 import { fetchOnce } from '../features/operations/replication';
 import { maxDurationMs, parseDuration } from '../sim/model/time';
-import { formatOption, invalidValue } from './arguments';
+import { formatOption, invalidValue, refuseUnknownSubcommand } from './arguments';
 import { example } from './help';
 
 const modeDescriptions = {
@@ -18,8 +18,16 @@ const modeDescriptions = {
 export function addClockCommand(program: Command, context: CliContext): void {
   const clock = program
     .command('clock')
+    .purpose('reads')
     .description("show the cluster's clock, move it, or stop it")
-    .addHelpText('after', example('kafka-lab clock advance 22s'));
+    .enablePositionalOptions()
+    .addOption(formatOption())
+    .addHelpText('after', example('kafka-lab clock', 'kafka-lab clock advance 22s', 'kafka-lab clock manual'))
+    .allowExcessArguments()
+    .action((options: FormatOption, command: Command) => {
+      refuseUnknownSubcommand(command);
+      return showClock(context, options);
+    });
   clock
     .command('show')
     .purpose('reads')

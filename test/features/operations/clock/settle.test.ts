@@ -22,6 +22,12 @@ test('--until stops before the preferred election, and a plain settle is not its
   );
 });
 
+test('clock without a subcommand shows the time', async () => {
+  await run('clock manual');
+  expect((await run('clock')).out).toMatch(/^2026-\d\d-\d\d /);
+  expect((await run('clock --format json')).out).toBe((await run('clock show --format json')).out);
+});
+
 test('--until gives up at its limit, with the reason', async () => {
   const nowMs = async () => JSON.parse((await run('clock show --format json')).out).data.nowMs;
   const startMs = await nowMs();
