@@ -1,12 +1,13 @@
 import type { Message } from '../../../../base/text/phrase';
+import type { CallReader } from '../../../../base/typedCall';
 import type { Finding } from '../format/finding';
 import type { Lab, Scenario, Step } from '../format/lab';
 import type { Sandbox } from '../running/sandbox';
 import { failedCheck, runAll, solutionOf, writesFile } from '../running/solutions';
 import { shapeOfCommand } from '../verdict/callShape';
-import { isSameCall } from '../verdict/slips';
+import { isSameCall, otherTarget } from '../verdict/slips';
 
-const waitCommand = /^(?:kafka-lab (?:clock|settle)|sleep)\b/;
+export const waitCommand = /^(?:kafka-lab (?:clock|settle)|sleep)\b/;
 /** Such a consumer changes the cluster only by joining a group with a random name. */
 const consumerWithoutGroup = /^kafka-console-consumer(?![\s\S]*(?:--group|group\.id))/;
 const faultCommand = /^kafka-lab fault (?!clear|resume)/;
@@ -29,8 +30,8 @@ interface Shortcut {
 }
 
 /**
- * Finds steps that pass without a key command. The key commands of a step are its last action and its faults. The
- * option `--throttle` counts too. Also finds steps that are done before their last command.
+ * Finds steps that pass without a key command, or without the option `--throttle`. Also finds steps that are done
+ * before their last command.
  * @param sandbox has the cluster in its state at the beginning of the first step
  */
 export async function findShortcuts(sandbox: Sandbox, lab: Lab, scenario: Scenario): Promise<readonly Finding[]> {
@@ -41,7 +42,7 @@ export async function findShortcuts(sandbox: Sandbox, lab: Lab, scenario: Scenar
     const solution = await play(sandbox, step, scenario);
     if (solution.earlyEnd !== undefined) findings.push(earlyEndFinding(step, solution.earlyEnd));
     const restoreEnd = sandbox.checkpoint('end');
-    for (const { missing, commands } of shortcutsOf(solution)) {
+    for (const { missing, commands } of shortcutsOf(solution, sandbox.host.readCall)) {
       restoreBeginning();
       await runAll(sandbox, commands);
       if (!failedCheck(sandbox, step)) findings.push(findingOf(step, missing));
@@ -78,8 +79,22 @@ async function play(sandbox: Sandbox, step: Step, scenario: Scenario): Promise<P
   return { commands, actions, earlyEnd };
 }
 
-function shortcutsOf({ commands, actions }: PlayedSolution): readonly Shortcut[] {
-  const keyIndexes = actions.filter((index) => index === actions.at(-1) || faultCommand.test(commands[index]!));
+/** Every action is a key command, unless it only reads records or a later action of the step can replace it. */
+function keyIndexesOf({ commands, actions }: PlayedSolution, readCall: CallReader): readonly number[] {
+  const shapes = commands.map((command) => shapeOfCommand(command, readCall));
+  return actions.filter((index) => {
+    if (index === actions.at(-1) || faultCommand.test(commands[index]!)) return true;
+    const shape = shapes[index]!;
+    const isRepeated = actions.some(
+      (later) => later > index && shapes[later]!.action === shape.action && !otherTarget(shapes[later]!, shape),
+    );
+    return !isRepeated && shape.tool !== 'kafka-console-consumer';
+  });
+}
+
+function shortcutsOf(solution: PlayedSolution, readCall: CallReader): readonly Shortcut[] {
+  const { commands } = solution;
+  const keyIndexes = keyIndexesOf(solution, readCall);
   const shortcuts = keyIndexes.map(
     (index): Shortcut => ({ missing: commands[index]!, commands: commands.filter((_, at) => at !== index) }),
   );

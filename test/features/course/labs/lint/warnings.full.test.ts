@@ -97,6 +97,12 @@ describe('a step that passes without a key command', () => {
     expect(lint({ command }).stdout).toContain('step 1 is already done after "true"');
   });
 
+  test('gets a warning for a failover that later commands take back', () => {
+    const command = 'kafka-lab broker start 3\n$ kafka-lab broker stop 2';
+    expect(warningsOf({ command, check: 'brokers running 1,3' })).toEqual(['"kafka-lab broker stop 3"']);
+    expect(warningsOf({ command, check: 'brokers running 1,3\nhappened restart of 3' })).toBeNull();
+  });
+
   test('gets no warning for waiting', () => {
     expect(warningsOf({ command: 'kafka-lab clock advance 10m' })).toBeNull();
   });
