@@ -58,6 +58,14 @@ function countAspect(count: PartitionCount): Aspect<undefined> {
   };
 }
 
+/** The active faults, such as "slow-follower 3". They are sorted, so the order of the commands does not matter. */
+export function faultNames(view: StoredCluster): readonly string[] {
+  return view
+    .faults()
+    .map(({ kind, target }) => `${kind} ${target}`.trim())
+    .sort();
+}
+
 function unwritableLabel(topics: string): Phrase {
   return topics === ''
     ? ['number of topics that do not accept writes with acks=all']
@@ -88,6 +96,12 @@ export const clusterChecks: SubjectKind<undefined> = {
       kind: 'text',
       label: () => ['the phase of the migration'],
       read: (view) => view.migration().phase,
+    },
+    faults: {
+      kind: 'text',
+      isPlural: true,
+      label: () => ['active faults'],
+      read: (view) => faultNames(view).join(', '),
     },
     interruptions: interruptionsAspect,
     throttles: findingsAspect(() => ['number of throttle settings'], throttleSettings),

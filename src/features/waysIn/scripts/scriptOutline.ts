@@ -1,6 +1,5 @@
-import { splitShellWords } from '../../../base/text/typedWords';
-import { needsMoreInput } from '../../../host/shell/needsMoreInput';
-import { parseCheck } from '../../common/checks/check';
+import { onlyCommandOf } from '../../../host/shell/syntax';
+import { type CommandLine, isDefinition, type ScriptLine, wordsOfCommand } from './scriptLines';
 
 /** A part of a script that becomes a step of a lab. */
 export interface OutlineStep {
@@ -17,88 +16,40 @@ export interface ScriptOutline {
   readonly steps: readonly OutlineStep[];
 }
 
-/** A lab has its own cluster, clock and folder, and no command ends it. */
-const setUpLine = new RegExp(
-  `^(?:${[
-    String.raw`set [-+][\w +-]+`,
-    '(?:export |unset )?(?:KAFKA_LAB_HOME|LC_ALL)\\b[^;&]*',
-    'trap .* EXIT',
-    String.raw`eval "\$\(kafka-lab env\b.*\)"`,
-    String.raw`cd "?\$\((?:dirname|mktemp)\b[^;&]*`,
-    'exit(?: 0)?',
-  ].join('|')})$`,
-);
-const leadingInit = /^kafka-lab(?:\.sh)? init\b(?:'[^']*'|"[^"]*"|\\.|>&|[^'"\\;&|])*(?:$|&&\s*|;\s*)/s;
-const exitAfterFailure = /\s*\|\|\s*exit(?: \d+)?\s*$/;
-const reactionToAssert = /\s+(?:\|\||&&\s*echo\b)[^|]*$/s;
-
-/** Such a command does nothing that a learner could watch. */
-const definition =
-  /^(?:(?:export |readonly )?\w+=(?:'[^']*'|"[^"`(]*"|[^\s;(`])*(?:;\s*|$))+$|^(?:function \w|[\w-]+ ?\(\))/;
-
-/** The text of the file that a `source` command reads. Undefined if it is unknown. */
-type ReadSourced = (command: string) => string | undefined;
+/** Such as the `#` and the dashes of `# --- Stop the leader ---`. */
+const decoration = /^[#=*\s-]+|\s[#=*\s-]+$/g;
 
 /** A comment begins a step. So does a command after an `assert`, because a lab checks only at the end of a step. */
-export function outlineOf(script: string, readSourced: ReadSourced): ScriptOutline {
+export function outlineOf(lines: readonly ScriptLine[]): ScriptOutline {
   const intro: string[] = [];
   const steps: OutlineStep[] = [];
   let comment: string[] = [];
-  let hasInit = false;
-  const endCommentOfIntro = () => {
-    if (steps.length === 0 && comment.length > 0) intro.push(...(intro.length > 0 ? [''] : []), ...comment.splice(0));
-  };
-  for (const part of withSourcedFiles(script.replace(/^#!.*/, ''), readSourced)) {
-    if (part.startsWith('#')) {
-      if (/\p{L}/u.test(part) && !part.startsWith('# shellcheck'))
-        comment.push(part.replace(/^[#=*\s-]+|\s[#=*\s-]+$/g, ''));
+  // The variables and functions at the top of a script are no step of their own.
+  let hasOnlyDefinitions = false;
+  for (const line of lines) {
+    if (line.kind === 'comment') {
+      if (/\p{L}/u.test(line.text)) comment.push(line.text.replace(decoration, ''));
       continue;
     }
-    let command = part.replace(exitAfterFailure, '');
-    if (!hasInit && leadingInit.test(command)) [command, hasInit] = [command.replace(leadingInit, ''), true];
-    if (command === '' || setUpLine.test(command)) {
-      endCommentOfIntro();
+    if (line.kind === 'gap') {
+      if (steps.length === 0 && comment.length > 0) intro.push(...(intro.length > 0 ? [''] : []), ...comment.splice(0));
       continue;
     }
-    const checks = checksOf(command);
     const last = steps.at(-1);
-    const staysInStep = checks !== undefined || last?.checks.length === 0 || /^echo [^|>]*$/.test(command);
+    const staysInStep = line.kind === 'checks' || last?.checks.length === 0 || onlyPrints(line);
     if (!last || comment.length > 0 || !staysInStep) {
-      // The variables and functions at the top of a script are no step of their own.
-      const hasOnlyDefinitions =
-        last?.comment.length === 0 && last.checks.length === 0 && last.commands.every((each) => definition.test(each));
       steps.push({ comment, commands: hasOnlyDefinitions ? steps.pop()!.commands : [], checks: [] });
+      hasOnlyDefinitions = comment.length === 0;
     }
     comment = [];
-    if (checks) steps.at(-1)!.checks.push(...checks);
-    else steps.at(-1)!.commands.push(command);
+    hasOnlyDefinitions &&= line.kind === 'command' && isDefinition(line);
+    if (line.kind === 'checks') steps.at(-1)!.checks.push(...line.checks);
+    else steps.at(-1)!.commands.push(line.text);
   }
   return { intro, steps: comment.length > 0 ? [...steps, { comment, commands: [], checks: [] }] : steps };
 }
 
-/** A lab has no other files, so the commands of a sourced one take the place of its `source`. */
-function withSourcedFiles(script: string, readSourced: ReadSourced): readonly string[] {
-  return [...partsOf(script)].flatMap((part) => {
-    const sourced = /^(?:source|\.) [^;&|]+$/.test(part) ? readSourced(part) : undefined;
-    return sourced === undefined ? [part] : [...partsOf(sourced)].filter((each) => !/^(?:#|$)/.test(each));
-  });
-}
-
-/** The comments, empty lines and whole commands. */
-function* partsOf(script: string): Iterable<string> {
-  let open: string | undefined;
-  for (const line of script.split('\n')) {
-    const text = open === undefined ? line.trimStart() : `${open}\n${line}`;
-    open = !text.startsWith('#') && needsMoreInput(text) ? text : undefined;
-    if (open === undefined) yield text.trimEnd();
-  }
-  if (open !== undefined) yield open;
-}
-
-/** Undefined unless the command is a `kafka-lab assert` whose checks are known before it runs. */
-function checksOf(command: string): readonly string[] | undefined {
-  const { words, needsShell } = splitShellWords(command.replace(/\s+#[^'"]*$/, '').replace(reactionToAssert, ''));
-  const [name, verb, ...checks] = words;
-  const isAssert = name === 'kafka-lab' && verb === 'assert' && !needsShell && checks.length > 0;
-  return isAssert && checks.every((check) => parseCheck(check).ok) ? checks : undefined;
+function onlyPrints({ statements }: CommandLine): boolean {
+  const command = onlyCommandOf(statements);
+  return wordsOfCommand(command)[0] === 'echo' && command!.redirections.length === 0;
 }

@@ -9,6 +9,8 @@ import { printingCommand, withInput } from './shellLines';
 /** A command of a script, and the real time that had passed before it on a live clock. */
 export interface ScriptStep {
   readonly pauseMs: number;
+  /** On a live clock, the time between the cluster's creation and the command. Otherwise 0. */
+  readonly startMs: number;
   /** The last step has none. */
   readonly command: string | undefined;
 }
@@ -28,13 +30,15 @@ export function scriptStepsOf(link: ClusterLink, endTimes: readonly number[]): r
   let pauseMs = 0;
   const pauseBefore = (at: number, startMs = 0) => Math.max(0, startMs - (endTimes[at - 1] ?? link.plan.startMs));
   for (const [at, { times }] of link.steps.entries()) {
-    pauseMs += pauseBefore(at, times?.[0]?.[1]);
+    const typedMs = times?.[0]?.[1];
+    pauseMs += pauseBefore(at, typedMs);
     const command = commandAt(link.steps, at);
     if (command === undefined) continue;
-    steps.push({ pauseMs, command });
+    steps.push({ pauseMs, startMs: typedMs === undefined ? 0 : typedMs - link.plan.startMs, command });
     pauseMs = 0;
   }
-  return [...steps, { pauseMs: pauseMs + pauseBefore(link.steps.length, link.endMs), command: undefined }];
+  pauseMs += pauseBefore(link.steps.length, link.endMs);
+  return [...steps, { pauseMs, startMs: link.endMs - link.plan.startMs, command: undefined }];
 }
 
 /** Undefined if no command of the script begins at this step of the link. */

@@ -1,8 +1,27 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { createPay, Project, server } from './project';
 
-/** The commands between `init` and the result. */
-const commandsIn = (script: string): string[] => /# Run the commands\n(.*?)\n\n#/s.exec(script)![1]!.split('\n');
+/** The typed commands and the waits of a script, without `init`. */
+const commandsIn = (script: string): string[] =>
+  script
+    .split('\n')
+    .slice(4)
+    .filter((line) => !/^(?:#|$| |kafka-lab assert)|--describe|offset/i.test(line));
+
+const commentsIn = (script: string): string[] => script.match(/(?<=^# ).*/gm)!.slice(1);
+
+/** A user who types on a live clock. Each line is a command, or the milliseconds of a pause. */
+async function typedLive(init: string, ...lines: readonly (string | number)[]): Promise<Project> {
+  vi.useFakeTimers({ toFake: ['Date'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const project = new Project();
+  await project.ok(`kafka-lab init --clock live ${init}`.trim(), createPay);
+  for (const line of lines) {
+    if (typeof line === 'number') vi.advanceTimersByTime(line);
+    else await project.ok(line);
+  }
+  return project;
+}
 
 async function exported(project: Project): Promise<string> {
   await project.ok('kafka-lab export --script out/a.sh');
@@ -10,7 +29,7 @@ async function exported(project: Project): Promise<string> {
   return project.read('out/a.sh');
 }
 
-test('the script has the commands with their input, and checks the result', async () => {
+test('the script has the commands with their input, and checks each change', async () => {
   const project = new Project({ 'offsets.json': '{"partitions":[{"topic":"pay","partition":0,"offset":1}]}' });
   await project.ok('kafka-lab init --profile 2.8-zk --brokers 4 --seed 3 --clock manual', createPay);
   await project.ok(`kafka-topics ${server} --create --topic mistake`, 'kafka-lab undo', 'kafka-lab broker stop 1');
@@ -18,19 +37,28 @@ test('the script has the commands with their input, and checks the result', asyn
   await project.ok(`kafka-delete-records ${server} --offset-json-file=offsets.json`, 'kafka-lab status');
   expect(await exported(project)).toBe(String.raw`#!/usr/bin/env bash
 # Written by kafka-lab export --script.
-kafka-lab init --profile 2.8-zk --brokers 4 --seed 3 --clock manual --quiet || exit
+set -e
+kafka-lab init --profile 2.8-zk --brokers 4 --seed 3 --clock manual --quiet
 
-# Run the commands
+# The topic pay is created.
 ${createPay}
-kafka-lab broker stop 1
-printf '%s\n' 'it'\''s $paid' '${'`b`'}' | kafka-console-producer ${server} --topic pay
-kafka-delete-records ${server} --offset-json-file <(printf %s '${project.read('offsets.json')}')
+kafka-topics --bootstrap-server localhost:9092 --describe --topic pay
+kafka-lab assert 'topic pay partitions 1' 'pay-0 replicas 1,2,3'
 
-# Look at the result
-kafka-topics ${server} --describe --exclude-internal
-kafka-lab assert \
-  'pay-0 leader 2' 'pay-0 isr 2,3' \
-  'no record lost'
+# Broker 1 stops, and broker 2 leads pay-0.
+kafka-lab broker stop 1
+kafka-topics ${server} --describe --topic pay
+kafka-lab assert 'broker 1 stopped' 'pay-0 leader 2' 'pay-0 isr 2,3' 'brokers running 2,3,4'
+
+# A producer writes to pay with acks=1, and 2 records are committed.
+printf '%s\n' 'it'\''s $paid' '${'`b`'}' | kafka-console-producer ${server} --topic pay
+kafka-run-class kafka.tools.GetOffsetShell --broker-list localhost:9093 --topic pay
+kafka-lab assert 'records pay written 2'
+
+# The log start offset of pay is moved, and 1 record of pay is deleted.
+kafka-delete-records ${server} --offset-json-file <(printf %s '${project.read('offsets.json')}')
+kafka-run-class kafka.tools.GetOffsetShell --broker-list localhost:9093 --topic pay --time -2
+kafka-lab assert 'records pay removed 1'
 `);
   project.write('b.sh', project.read('out/a.sh').replace('kafka-lab broker stop 1', ''));
   expect(await project.test('b.sh')).toMatchObject([{ passed: false }]);
@@ -49,19 +77,55 @@ test.each([
 });
 
 test('only a pause that has mattered moves the clock', async () => {
-  vi.useFakeTimers({ toFake: ['Date'] });
-  onTestFinished(() => void vi.useRealTimers());
+  const create = `kafka-topics ${server} --create --topic other --replica-assignment 2`;
+  const project = await typedLive('', 19_500, 'kafka-lab broker kill 1', 1200, create, 19_500);
+  expect(commandsIn(await exported(project)).slice(1)).toEqual([
+    'kafka-lab broker kill 1',
+    create,
+    'kafka-lab clock advance 20s',
+  ]);
+});
+
+test('the wait for a failover stays, although the last state does not need it', async () => {
+  const project = await typedLive('', 'kafka-lab broker kill 1', 30_000, 'kafka-lab broker start 1', 3000);
+  expect(commentsIn(await exported(project))).toEqual([
+    'The topic pay is created.',
+    'Broker 1 crashes, and broker 2 leads pay-0.',
+    'Broker 1 starts again, and joins the ISR of pay-0.',
+  ]);
+});
+
+test('writes with the same fate share a part, and a failed one gets a !', async () => {
   const project = new Project();
-  const lines = ['kafka-lab init --clock live', createPay, 'kafka-lab broker kill 1', 'kafka-lab produce pay a'];
-  for (const line of [...lines.slice(0, 3), `kafka-topics ${server} --create --topic other --replica-assignment 2`]) {
-    await project.ok(line);
-    vi.advanceTimersByTime(line.includes('kill') ? 1200 : 19_500);
-  }
-  expect(
-    commandsIn(await exported(project))
-      .slice(1)
-      .join('\n'),
-  ).toMatch(/^kafka-lab broker kill 1\nkafka-topics .*\nkafka-lab clock advance \d+s$/);
+  await project.ok('kafka-lab init --clock manual', `${createPay} --config min.insync.replicas=3`);
+  await project.ok('kafka-lab produce pay a', 'kafka-lab produce pay b', 'kafka-lab broker stop 3');
+  expect(await project.run('kafka-lab produce pay c')).toMatchObject({ exitCode: 1 });
+  const script = await exported(project);
+  expect(commandsIn(script).at(-1)).toBe('! kafka-lab produce pay c');
+  expect(commentsIn(script).slice(1)).toEqual([
+    'A producer writes to pay with acks=all, and 2 records are committed.',
+    'Broker 3 stops, and leaves the ISR of pay-0.',
+    'Too few replicas are in sync for acks=all.',
+    'A producer writes to pay with acks=all, and the leader refuses 1 record.',
+  ]);
+});
+
+test('a fault and its end have a part each', async () => {
+  const project = new Project();
+  await project.ok('kafka-lab init --clock manual', 'kafka-lab fault slow-follower 3', 'kafka-lab fault clear');
+  expect((await exported(project)).match(/^kafka-lab assert.*/gm)).toEqual([
+    "kafka-lab assert 'cluster faults slow-follower 3'",
+    "kafka-lab assert 'cluster faults none'",
+  ]);
+});
+
+test('a large cluster gets a few checks, and shows one partition', async () => {
+  const project = new Project();
+  const create = `kafka-topics ${server} --create --topic pay --partitions 300 --replication-factor 3`;
+  await project.ok('kafka-lab init --clock manual --seed 7', create, 'kafka-lab broker stop 1');
+  const failover = (await exported(project)).split('\n\n').at(-1)!;
+  expect(failover).toMatch(/other brokers lead 100 partitions.*grep -w 'Partition: \d+'.*under-replicated 300/s);
+  expect(failover.split('\n').length).toBeLessThan(8);
 });
 
 test('a consumer that the user has ended gets a timeout', async () => {

@@ -39,6 +39,7 @@ brokers: 4
 seed: 7
 config:
   min.insync.replicas: "2"
+harmless: true
 ---
 
 # My lab
@@ -61,6 +62,18 @@ topic pay exists
 Kill the leader. Kafka needs
 seconds to notice that.
 
+### Question
+
+pay-0 has the replicas 1,2,3. Broker 1 leads, and the ISR is 1,2,3.
+You run the commands of this step. Which broker leads pay-0 then?
+
+- [ ] broker 1
+- [x] broker 2
+- [ ] broker 3
+- [ ] none yet
+
+Try it:
+
 ~~~console
 $ for id in 1; do
 >   kafka-lab broker kill $id
@@ -77,12 +90,31 @@ no record lost
 
 Broker 2 has taken over.
 
-## 3. \`kafka-lab produce pay\`
+## 3. A producer writes to pay with acks=all
+
+### Question
+
+The ISR of pay-0 is 2,3, and min ISR is 2.
+Now a producer writes to pay with acks=all. What happens to the write?
+
+- [x] It is written and then committed.
+- [ ] It is written, but not committed.
+- [ ] It fails, and nothing is written.
+
+Try it:
 
 ~~~console
 $ kafka-lab produce pay a
 Wrote 1 record to pay
 ~~~
+
+~~~check
+records pay written 1
+~~~
+
+### After
+
+1 record is committed.
 `);
 });
 
@@ -95,22 +127,104 @@ test('a check that passes from the beginning stays a command', async () => {
 test('the lab writes the files beside the script, and keeps an unusual init', async () => {
   const script = `kafka-lab init --first-id 0 --quiet && kafka-console-producer ${server} --topic t < data/lines.txt`;
   const lab = await labFrom(script, { 'in/data/lines.txt': 'a\r\n' });
-  expect(lab).toMatch(/setup:\n {2}- kafka-lab init .*--first-id 0.*\$ printf '%s\\n' a \| cat > data\/lines\.txt/s);
+  expect(lab).toMatch(/setup:\n {2}- kafka-lab init .*--first-id 0.*\$ echo a > data\/lines\.txt/s);
 });
 
-test('sourced files, variables and a last echo make no steps of their own', async () => {
-  const script = `. "$(dirname "$0")/../env.sh"\nTOPIC=pay\n# Create it\ncreate $TOPIC
-    kafka-lab assert 'topic pay exists'\necho done`;
-  const lab = await labFrom(script, {
-    'env.sh': `# Shared\ncreate() { kafka-topics ${server} --create --topic $1; }\n`,
-  });
-  expect(lab.match(/^(?:## .*|\$ \S+)/gm)).toEqual([
+const commandsIn = (lab: string) => lab.match(/^(?:## |\$ ).*/gm);
+
+test('the learner types the calls that the functions and variables of a helper file have made', async () => {
+  const helper = `BROKERS=localhost:9093
+kt() { kafka-topics.sh --bootstrap-server $BROKERS "$@"; }
+leader() { kt --describe --topic "$1" | awk '$3=="Partition:" {print $6}'; }
+send() { kafka-console-producer --bootstrap-server $BROKERS --topic "$1"; }
+move() {
+  local plan=$(mktemp)
+  echo '{"version":1,"partitions":[{"topic":"pay","partition":0,"replicas":[3,2]}]}' > $plan
+  kafka-reassign-partitions --bootstrap-server $BROKERS --execute --reassignment-json-file $plan
+}`;
+  const script = `. "$(dirname "$0")/../env.sh"
+TOPIC=pay
+# Create it
+kt --create --topic $TOPIC --replica-assignment 1:2:3
+echo a | send $TOPIC
+# Kill the leader
+OLD=$(leader $TOPIC)
+kafka-lab broker kill $OLD
+while [ "$(leader $TOPIC)" = "$OLD" ]; do sleep 5; done
+kafka-lab assert "$TOPIC-0 leader not $OLD" || exit 1
+echo done
+# Move it
+move`;
+  const lab = await labFrom(script, { 'env.sh': helper });
+  const describe = `$ kafka-topics ${server} --describe --topic pay`;
+  expect(commandsIn(lab)).toEqual([
     '## 1. Create it',
-    '$ create()',
-    '$ TOPIC=pay',
-    '$ create',
-    '$ echo',
+    `$ ${createPay}`,
+    `$ echo a | kafka-console-producer ${server} --topic pay`,
+    '## 2. Kill the leader',
+    describe,
+    '$ kafka-lab broker kill 1',
+    '$ kafka-lab clock advance 10s',
+    describe,
+    '$ echo done',
+    '## 3. Move it',
+    expect.stringMatching(/^\$ echo '\{"version".*' > reassignment\.json$/),
+    `$ kafka-reassign-partitions ${server} --execute --reassignment-json-file reassignment.json`,
   ]);
+  expect(lab).toContain('```check\npay-0 leader not 1\n```');
+});
+
+test('a script without comments gets a step for each part of its story', async () => {
+  const script = `orders() { kafka-topics ${server} --topic orders "$@"; }
+orders --create --replica-assignment 1:2:3
+kafka-lab broker kill 1
+orders --describe; sleep 60; orders --describe`;
+  const lab = await labFrom(script);
+  expect(lab.match(/^## .*/gm)).toEqual(['## 1. The topic orders is created', '## 2. Broker 1 crashes']);
+  expect(lab).toContain('Now broker 1 crashes, followed by a wait of 1 min. Which broker leads orders-0 then?');
+});
+
+test('lines that a lab does not need are found by their syntax, and not in a text', async () => {
+  const script = `cd "$(dirname "$0")" ; set -e
+trap 'echo bye' EXIT
+export KAFKA_LAB_HOME="$KAFKA_LAB_HOME" LC_ALL=C
+# Write
+cat > note.txt <<END || exit
+# no comment
+set -e
+END
+! kafka-topics ${server} --describe --topic 'a || exit' || exit 1 # a || b
+${createPay}`;
+  const lab = await labFrom(script);
+  expect(commandsIn(lab)).toEqual([
+    '## 1. Write',
+    '$ cat > note.txt <<END',
+    `$ kafka-topics ${server} --describe --topic 'a || exit'`,
+    `$ ${createPay}`,
+  ]);
+  expect(lab).toContain('> # no comment\n> set -e\n> END\n');
+});
+
+test.each([
+  ['en', 'my-lab.md', 'my-lab.ko.md'],
+  ['ko', 'my-lab.en.md', 'my-lab.md'],
+])("an export's lab has both languages, and its titles give no answer away: %s", async (language, english, korean) => {
+  const project = new Project();
+  await project.ok('kafka-lab init --clock manual', createPay, 'kafka-lab broker stop 1');
+  await project.ok(`kafka-lab --lang ${language} export --script a.sh`);
+  await project.ok(`kafka-lab --lang ${language} lab new my-lab --from a.sh`);
+  expect(project.read(english)).toMatch(/## 2\. Broker 1 stops\n.*\[x\] broker 2.*After\n\nBroker 2 leads pay-0\.\n$/s);
+  expect(project.read(korean)).toMatch(/## 2\. 브로커 1 정상 종료\n.*리더는 어느 브로커일까요\?.*\[x\] 브로커 2/s);
+  await project.ok(`kafka-lab lab lint ${english} ${korean} --yes --strict`);
+  expect(await project.ok('kafka-lab lab start ./my-lab.md --lang en')).toContain('The topic pay is created');
+  expect(await project.ok('kafka-lab lab start ./my-lab.md --lang ko')).toContain('토픽 pay 생성');
+});
+
+test('an existing translation is not replaced', async () => {
+  const project = new Project({ 'a.sh': createPay, 'my-lab.ko.md': 'mine' });
+  const answer = await project.run('kafka-lab lab new my-lab --from a.sh');
+  expect(answer).toMatchObject({ stderr: expect.stringContaining('my-lab.ko.md already'), exitCode: 1 });
+  expect(project.files()).not.toContain('my-lab.md');
 });
 
 test.each([
