@@ -6,7 +6,7 @@ import { changeReporter, lossReporter, type Reporter } from '../features/views/c
 /** These commands leave the user's cluster alone, begin or end one, or run other commands that report by themselves. */
 const unreported: ReadonlySet<string> = new Set([
   ...['learn', 'tour', 'lab', 'practice', 'drill', 'exam', 'shell', 'open'],
-  ...['init', 'destroy', 'compact', 'env', 'completion'],
+  ...['init', 'import', 'destroy', 'compact', 'env', 'completion'],
 ]);
 
 /** These change the cluster for others, until the user stops them. */

@@ -40,13 +40,18 @@ describe.skipIf(!browserPath)('links in the page', () => {
     expect(await page.getByRole('alert').textContent()).toContain('The link is cut off or was changed');
     await page.keyboard.press('Escape');
 
+    const producer = new SiteTerminal(page);
+    await producer.enter(`kafka-console-producer ${server} --topic orders`);
+    await producer.waitFor('reading');
     await page.evaluate(`location.hash = '${fragment}'`);
+    await page.getByText('This ends the commands that run in the terminals').waitFor();
     expect(await page.locator('.site-link-commands').textContent()).toContain(`produce theirs '${markup}\\u202e'`);
     expect(await accessibilityProblems(page)).toEqual([]);
     expect(await outputIn(page, listTopics)).toBe('orders\n');
     await press(page, 'Open the link');
     await page.getByRole('dialog').waitFor({ state: 'detached' });
     await page.getByText('This cluster came with a link').waitFor();
+    await producer.waitFor('prompt');
     await expectSameBytes(page, sender, 'theirs');
 
     await runInEngine(page, `kafka-topics ${server} --create --topic added`);

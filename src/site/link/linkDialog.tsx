@@ -8,7 +8,13 @@ import { useObservable } from '../page/observable';
 import { language, translate } from '../page/preferences';
 import { Problem } from '../page/problem';
 import { unbrokenWords } from '../page/unbrokenWords';
-import { activePlace, focusTerminal, interceptPaste, runInTerminal } from '../terminal/page/openTerminals';
+import {
+  activePlace,
+  focusTerminal,
+  hasTakenTerminal,
+  interceptPaste,
+  runInTerminal,
+} from '../terminal/page/openTerminals';
 import './link.css';
 import type { Received } from './linkService';
 import { linkNoticeId, openedLinks, switching } from './openedLinks';
@@ -67,7 +73,7 @@ function ReceiveDialog({ firstText, onClose }: { readonly firstText: string; rea
     setStage({ name: 'entering' });
   };
   const open = async (linkOrName: string, received?: Received) => {
-    const result = await switching(engine().links.open(activePlace.value, linkOrName, language.value));
+    const result = await switching(() => engine().links.open(activePlace.value, linkOrName, language.value));
     if (!result.ok) return fail(result.error);
     announce(result.value, received);
     onClose();
@@ -93,6 +99,7 @@ function ReceiveDialog({ firstText, onClose }: { readonly firstText: string; rea
   };
   return (
     <Dialog title={translate(['Open a link'])} onClose={cancel}>
+      {hasTakenTerminal() && <p>{translate(['This ends the commands that run in the terminals.'])}</p>}
       {stage.name === 'reading' && <p role="status">{translate(['Reading the link...'])}</p>}
       {stage.name === 'entering' && (
         <LinkForm text={text} problem={problem} onInput={setText} onSubmit={read} onChoose={open} />

@@ -6,7 +6,13 @@ import { engine, onEngineStart } from '../page/engineClient';
 import { removeNotice } from '../page/notices';
 import { Observable, useObservable } from '../page/observable';
 import { language, translate } from '../page/preferences';
-import { activePlace, focusTerminal, onCommandEnd, renewPrompts } from '../terminal/page/openTerminals';
+import {
+  activePlace,
+  focusTerminal,
+  freeAllTerminals,
+  onCommandEnd,
+  renewPrompts,
+} from '../terminal/page/openTerminals';
 import type { OpenedLinks } from './linkService';
 
 /** The opened links in the folder of the active terminal. */
@@ -33,9 +39,11 @@ async function refresh(): Promise<void> {
   if (answer.ok && JSON.stringify(answer.value) !== JSON.stringify(openedLinks.value)) openedLinks.set(answer.value);
 }
 
-/** Waits for a call that lets commands use another cluster, and then updates the page. */
-export async function switching<T>(call: Promise<Result<T, Phrase>>): Promise<Result<T, Phrase>> {
-  const result = await call;
+/** Makes a call that lets commands use another cluster, and then updates the page. */
+export async function switching<T>(call: () => Promise<Result<T, Phrase>>): Promise<Result<T, Phrase>> {
+  // A running tool would go on with a cluster that the user no longer sees.
+  await freeAllTerminals();
+  const result = await call();
   if (result.ok) removeNotice(linkNoticeId);
   renewPrompts();
   await refresh();
@@ -46,7 +54,7 @@ export async function switching<T>(call: Promise<Result<T, Phrase>>): Promise<Re
 export function LinkBar() {
   const { active } = useObservable(openedLinks);
   const goBack = async () => {
-    await withFailureNotice(switching(engine().links.goBack(activePlace.value, language.value)));
+    await withFailureNotice(switching(() => engine().links.goBack(activePlace.value, language.value)));
     focusTerminal();
   };
   return (

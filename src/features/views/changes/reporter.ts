@@ -17,7 +17,7 @@ import { freeRows } from '../../common/command/printing/scrolling';
 import { lossFindings } from './losses';
 import { reportLines } from './report';
 import { findingLines, type ReportCanvas, reportSize } from './reportCanvas';
-import { clusterStateOf, type LossState, lossStateOf } from './states';
+import { clusterStateOf, hasContinued, type LossState, lossStateOf } from './states';
 import { type WarningFinder, withTriedWarnings } from './triedWarnings';
 
 /** Prints what has changed since it was made. Call it when the command has ended. */
@@ -67,6 +67,7 @@ function stateReporter(
   if (!showsReport(streams)) return lossReporter(command);
   const before = peek(streams, clusterStateOf);
   if (!before) return undefined;
+  const isSameCluster = clusterCheck(before, /* mayGoBack */ !followsTool);
   return async (hasSucceeded) => {
     if (followsTool && peek(streams, ({ view }) => view.past.nextOffset()) === before.nextOffset) return;
     const context = await command.openContext();
@@ -77,7 +78,7 @@ function stateReporter(
         session.read((view) => {
           const after = clusterStateOf(session, before);
           const isRefusal = !hasSucceeded && after.lastRecord === before.lastRecord;
-          if (isRefusal || after.clusterId !== before.clusterId) return [];
+          if (isRefusal || !isSameCluster(view)) return [];
           const hasOtherActed = followsTool && hasOtherCommandActed(view, before, words);
           const losses = hasOtherActed ? [] : lossFindings(view, before, after);
           return needsReport({ waitedMs: after.nowMs - before.nowMs, hasOtherActed })
@@ -98,10 +99,11 @@ export function lossReporter({ streams, words, openContext }: ReportedCommand): 
   const isWanted = (showsHints(streams) && isFreePlay(streams)) || showsReport(streams);
   const before = isWanted ? peek(streams, lossStateOf) : undefined;
   if (!before) return undefined;
+  const isSameCluster = clusterCheck(before, /* mayGoBack */ true);
   return async () => {
     const findings = peek(streams, (session) => {
       const { view } = session;
-      if (view.past.nextOffset() === before.nextOffset || view.clusterId !== before.clusterId) return [];
+      if (view.past.nextOffset() === before.nextOffset || !isSameCluster(view)) return [];
       const losses = lossFindings(view, before, lossStateOf(session)).filter(({ tone }) => tone === 'bad');
       return losses.length > 0 && hasOtherCommandActed(view, before, words) ? [] : losses;
     });
@@ -111,6 +113,16 @@ export function lossReporter({ streams, words, openContext }: ReportedCommand): 
       else printReport(context, findingLines(finding, await reportCanvas(context, /* followsTool */ true)));
     }
   };
+}
+
+/**
+ * While a command runs, another terminal may open a link or load a file. Clusters with one seed have the same id.
+ * @param mayGoBack the command itself may replace the history, as `undo` does
+ */
+function clusterCheck(before: LossState, mayGoBack: boolean): (view: StoredCluster) => boolean {
+  const { path } = currentPaths;
+  return (view) =>
+    currentPaths.path === path && view.clusterId === before.clusterId && (mayGoBack || hasContinued(view, before));
 }
 
 function warnOfWrongSetting(): void {

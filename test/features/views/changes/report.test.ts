@@ -487,3 +487,21 @@ test('a second command with --after is counted among the pending ones', async ()
   await show('broker kill 1 --after 1s');
   expect(await show('broker start 1 --after 1m')).toContain('kafka-lab broker kill 1 --after 1s, and 1 more\n');
 });
+
+describe('a report never compares two clusters, although they have the same seed', () => {
+  test('after import', async () => {
+    const { piped, type } = await cluster();
+    await piped('broker restart 2', 'broker stop 3', 'export other.klab', 'reset --yes', 'broker stop 1');
+    expect((await type('import other.klab --force')).err).toBe('');
+  });
+
+  test('if a link was opened while a tool ran', async () => {
+    const { piped, type, succeed } = await cluster();
+    await piped('broker restart 2', 'broker stop 1');
+    const link = (await succeed('kafka-lab share', { isTerminal: false })).out.trim();
+    await piped('undo 2');
+    const openAndInterrupt = async (ms) => (ms > 0 ? piped(`open --yes ${link}`).then(() => 130) : undefined);
+    const { err } = await type(`kafka-console-consumer ${server} --topic orders`, { sleep: openAndInterrupt });
+    expect(err).toMatch(/Processed a total of 0 messages\n$/);
+  });
+});
