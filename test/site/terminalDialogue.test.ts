@@ -95,6 +95,13 @@ describe('a line at the prompt', () => {
     expect(session.replies).toEqual([{ line: 'a\nb\nc\nd' }]);
   });
 
+  test('gets only the commands of a transcript that was pasted while a command worked', async () => {
+    const session = new Session();
+    session.dialogue.paste('$ a\noutput\n$ b\n');
+    session.read(prompt).dialogue.type('\r');
+    expect(session.replies).toEqual([{ line: 'a\nb' }]);
+  });
+
   test('is wrapped again when the width changes', async () => {
     const session = new Session().read(prompt);
     session.dialogue.type('abcdefghi');

@@ -5,7 +5,7 @@ import { type Key, parseKeys, pastedKeys, plainText } from './keys';
 import { LineEditor } from './lineEditor';
 import { Menu } from './menu';
 import { safeText } from './safeOutput';
-import { pastedCommands } from './transcript';
+import { isTranscript, pastedCommands } from './transcript';
 
 export type DialogueMessage = Extract<ToPage, { type: 'read' | 'stopReading' | 'completions' }>;
 
@@ -81,8 +81,10 @@ export class Dialogue {
   paste(text: string): void {
     if (this.display.hasScreen) return;
     const plain = plainText(text);
-    const isForShell = this.kind === 'command' || this.kind === 'continuation';
-    const commands = this.kind === 'command' ? pastedCommands(plain) : plain;
+    // While a command works, only the text shows whether it is meant for the next prompt.
+    const isForPrompt = this.kind === 'command' || (this.kind === undefined && isTranscript(plain));
+    const isForShell = isForPrompt || this.kind === 'continuation';
+    const commands = isForPrompt ? pastedCommands(plain) : plain;
     this.typedAhead = this.typedAhead.concat(isForShell ? { name: 'text', text: commands } : pastedKeys(plain));
     this.proceed();
   }

@@ -1,9 +1,13 @@
 import { needsMoreLines } from '../../../base/text/typedWords';
 
-/** The commands of a pasted text. If it begins with "$ " like the text of a lab, prompts and output are left out. */
+const prompt = /^\s*\$ +/;
+
+/** Whether a text begins with "$ ", like a block of the README or of a lab. */
+export const isTranscript = (text: string): boolean => prompt.test(text);
+
+/** The commands of a pasted text. The prompts and the output of a transcript are left out. */
 export function pastedCommands(text: string): string {
-  const prompt = /^\s*\$ +/;
-  if (!prompt.test(text)) return text.replace(/\n+$/, '');
+  if (!isTranscript(text)) return text.replace(/\n+$/, '');
   const lines: string[] = [];
   let openCommand: string | undefined;
   for (const line of text.split('\n')) {
