@@ -93,6 +93,14 @@ export function rejectStepRuns(folder: string, first: number, repair?: Repair): 
   });
 }
 
+/** Call it when the learner has repaired a mistake in a way that leaves no trace in the cluster. */
+export function forgetRepairs(folder: string): void {
+  whileLocked(fileIn(folder), () => {
+    const runs = stepRunsIn(folder)?.map(({ repair: _, ...run }) => run);
+    if (runs) replaceText(fileIn(folder), JSON.stringify(runs));
+  });
+}
+
 const lockWaitMs = 3000;
 
 /**

@@ -5,7 +5,7 @@ import type { Stuck } from '../attempt/labAdvisor';
 import type { LabAttempt } from '../attempt/labAttempt';
 import type { Part } from '../format/lab';
 import { weakerLineAdvice } from '../operator/editNotes';
-import type { FileDamage } from '../operator/fileDamage';
+import { type FileDamage, restoringLine } from '../operator/fileDamage';
 import { commandsIn } from '../running/solutions';
 import type { AdvisedCommand } from '../verdict/stepCommands';
 import { mayBeOwnWay } from '../verdict/stepMoment';
@@ -62,7 +62,11 @@ function printDamagedFiles(printer: AdvicePrinter, files: readonly FileDamage[],
     printer.printMistake(what, undefined);
     if (intactCopy !== undefined) printer.print(['{0} is an intact version, but it may lack your edits.', intactCopy]);
   }
-  if (wayBack.endsWith(' reset')) printer.print(['Repair the file, or start the step again: {0}', wayBack]);
+  const restoring = restoringLine(files);
+  if (restoring !== undefined) {
+    printer.printCommands(['To go on, run:'], [restoring]);
+    printer.print(['Or start the step again: {0}', wayBack]);
+  } else if (wayBack.endsWith(' reset')) printer.print(['Repair the file, or start the step again: {0}', wayBack]);
   else printer.print(['The damage is older than this step. Repair the file, or go back: {0}', wayBack]);
 }
 

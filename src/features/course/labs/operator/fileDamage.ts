@@ -2,6 +2,7 @@ import { toText } from '../../../../base/bytes';
 import { parseProperties } from '../../../../base/jvm/properties';
 import { jsonValueOf } from '../../../../base/schemas';
 import type { Message } from '../../../../base/text/phrase';
+import { shellText } from '../../../../base/text/shell';
 import { checkNodeFile, configuredId } from '../../../../sim/cluster/configs/checkNodeFile';
 import { catalogOf } from '../../../../sim/cluster/nodeConfigs';
 import type { ClusterNode } from '../../../../sim/model/cluster';
@@ -94,4 +95,10 @@ function nodeFileProblem(
   const kept = Object.entries(node.properties).filter(([key]) => key in settings || !(key in original));
   const error = checkNodeFile(catalogOf(view), Object.fromEntries([...kept, ...edits]));
   return error && ['Kafka cannot start from {0}: {1}', name, error.message];
+}
+
+/** The command line that puts the learner's copies in place of the damaged files. Undefined if a copy is missing. */
+export function restoringLine(files: readonly FileDamage[]): string | undefined {
+  if (files.some(({ intactCopy }) => intactCopy === undefined)) return undefined;
+  return files.map(({ name, intactCopy }) => shellText(['cp', `./${intactCopy}`, name])).join(' && ');
 }

@@ -1,4 +1,5 @@
 import { english } from '../../../../base/text/phrase';
+import { forgetRepairs } from '../../../../storage/files/stepRuns';
 import type { Stuck } from '../attempt/labAdvisor';
 import type { LabAttempt } from '../attempt/labAttempt';
 import { writesFile } from '../running/solutions';
@@ -30,6 +31,7 @@ export class OperatorJudge {
     // A learner who looks at the files or repairs them gets no repeated remark.
     const goesOn = !isLabCommand && line.runs.length > 0;
     if (stuck) return goesOn || (news && !isLabCommand) ? { kind: 'harmful', stuck } : { kind: 'nothing' };
+    if (isRepaired) forgetRepairs(folder.path);
     const asked = line.commands.all.filter(({ isAsked }) => isAsked);
     if (news && !isLabCommand) return { kind: 'wrong', what: news, next: asked.filter(({ text }) => writesFile(text)) };
     const failure = attempt.read(failedStartNote);

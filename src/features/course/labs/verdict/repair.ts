@@ -2,6 +2,7 @@ import type { Repair } from '../../../../storage/files/stepRuns';
 import { isFinal } from '../../../common/harm/harm';
 import type { Stuck } from '../attempt/labAdvisor';
 import type { LabAttempt } from '../attempt/labAttempt';
+import { restoringLine } from '../operator/fileDamage';
 import type { Remark } from './remarks';
 import type { StepCommands } from './stepCommands';
 import { positionOf } from './stepMoment';
@@ -14,7 +15,8 @@ export function repairAfter(attempt: LabAttempt, verdict: Remark | { readonly st
   return command === undefined ? undefined : { command, position: attempt.read(positionOf) };
 }
 
-function repairOfHarm({ harms: [harm] = [], isBeyondRepair, repair, wayBack }: Stuck): string {
+function repairOfHarm({ harms: [harm] = [], isBeyondRepair, repair, wayBack, files }: Stuck): string {
+  if (files) return restoringLine(files) ?? wayBack;
   if (!harm) return repair ?? wayBack;
   return isFinal(harm) || isBeyondRepair ? wayBack : (harm.repair ?? wayBack);
 }

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { stepRunsIn } from '../../../../../src/storage/files/stepRuns';
 import { oneInTurn } from '../../../../long';
 import { oneLine, shellIn, TypedShell } from '../verdict/prompt';
 import { ScreenFollower } from './screenFollower';
@@ -105,8 +106,13 @@ describe('a damaged file', () => {
 
   test('may be repaired by hand, from the copy that the remark names', async () => {
     const shell = await shellIn(45, 3, 'cp broker-1.properties copy');
-    expect(await shell.type(overwrite)).toContain('copy is an intact version');
-    await shell.typeAll('cp copy broker-1.properties', 'kafka-server-stop --node-id=1');
+    const repair = 'cp ./copy broker-1.properties';
+    expect(oneLine(await shell.type(overwrite))).toMatch(`may lack your edits. To go on, run: $ ${repair} Or start`);
+    const offered = () => stepRunsIn(labFolder(shell)).findLast((run) => run.repair)?.repair.command;
+    expect(offered()).toBe(repair);
+    await shell.type(repair);
+    expect(offered()).toBeUndefined();
+    await shell.type('kafka-server-stop --node-id=1');
     expect(await shell.type('check')).toContain('Step 3 is done');
   });
 
