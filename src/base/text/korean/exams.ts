@@ -112,8 +112,8 @@ export const examSentences = {
   'Other views: --by learner, --by question    All columns: --out class.csv':
     '학습자별: --by learner    질문별: --by question    모든 열: --out class.csv',
   'The hand-ins contain only practice. Add --by person': '제출 파일에 연습 기록만 있습니다. --by person을 붙이세요',
-  'Labs: done/begun. Exercises: learned/tried. Drills: passed/played.':
-    '실습: 완료/시작, 연습 문제: 다 익힘/풀어 봄, 훈련: 통과/시도',
+  'Labs: done/begun. Exercises: known/tried. Drills: passed/played.':
+    '실습: 완료/시작, 연습 문제: 스스로 푼 문제/풀어 본 문제, 훈련: 통과/시도',
   Exercises: '연습 문제',
   Exam: '시험',
   'put all labs, practice, finished drills and the exam of this folder into one file':

@@ -13,6 +13,7 @@ export const reportSentences = {
   'No learner missed a question or a step.': '학습자들이 놓친 질문이나 단계가 없습니다.',
   '{2} of {3} missed {0}, {1}': '{0}, {1}: {3}명 중 {2}명이 놓침',
   'The same name may be two people, so they have separate rows. {0}': '동명이인일 수 있어서 행을 따로 표시합니다. {0}',
+  'Exercises known': '스스로 푼 연습 문제',
   'Exercises learned': '익힌 연습 문제',
   'The same name may be two people. See "Results by learner".':
     '동명이인이 있을 수 있습니다. "학습자별 결과"를 확인하세요.',
@@ -37,6 +38,8 @@ export const reportSentences = {
   'Results of the class (learners: {0})': '수업 결과 (학습자 {0}명)',
   'Results by learner': '학습자별 결과',
   'All answers, with names': '질문별 답과 이름',
+  'This drill belongs to an exam. Hand in the whole exam: kafka-lab exam hand-in':
+    '이 훈련은 시험의 일부입니다. 시험 전체 제출하기: kafka-lab exam hand-in',
   'A running drill cannot be handed in. Finish it first: kafka-lab drill finish':
     '진행 중인 훈련은 제출할 수 없습니다. 먼저 끝내세요: kafka-lab drill finish',
   '{0} has more than {1} lists and objects': '{0}에 든 목록과 객체가 {1}개를 넘습니다',

@@ -42,6 +42,8 @@ export async function handInExam(context: CliContext, options: HandInOptions): P
 /** `kafka-lab drill hand-in`: the drill that was finished last in this folder. */
 export async function handInDrill(context: CliContext, options: HandInOptions): Promise<void> {
   const played = lastFinishedDrill(context.home);
+  if (!isPlayedDrill(played) && hasSitting(context.home) && drillOf(context, loadSitting(context.home)))
+    throw new CliRefusal(['This drill belongs to an exam. Hand in the whole exam: kafka-lab exam hand-in']);
   if (!isPlayedDrill(played))
     throw new CliRefusal(['No drill was finished in this folder. End one first: kafka-lab drill finish']);
   const data = drillHandIn(played, await learnerName(context, options), context.readCall);

@@ -31,12 +31,12 @@ test('--by person has one row for each person, with their practice', async () =>
     'kafka-lab practice skip',
     'kafka-lab lab hand-in --all --name ann',
   );
-  expect(await user.ok('kafka-lab lab report ann-all.json')).toMatch(/Exercises learned\nann +\d+ of \d+/);
+  expect(await user.ok('kafka-lab lab report ann-all.json')).toMatch(/Exercises known\nann +0 of 1/);
   expect((await user.run('kafka-lab lab report ann-all.json --format csv')).stderr).toContain('only practice');
   await user.ok('kafka-lab lab start 1', 'kafka-lab lab hand-in --name kim', 'kafka-lab lab hand-in --name lee');
   await user.ok('kafka-lab lab solution', 'kafka-lab lab start 2', 'kafka-lab lab hand-in --all --name kim');
   const report = (format: string) => user.ok(`kafka-lab lab report . --by person --format ${format}`);
-  const practice = { tried: 1, due: 1, learned: 0 };
+  const practice = { tried: 1, known: 0, due: 1, learned: 0 };
   expect(JSON.parse(await report('json')).data).toMatchObject([
     { name: 'ann', labsBegun: 0, score: null, practice },
     { name: 'kim', labsBegun: 2, labsDone: 0, solutions: 1, practice },
@@ -53,4 +53,25 @@ test('every command takes --lang', async () => {
   const inKorean = (await user.run('kafka-lab status', { language: 'ko' })).stdout;
   expect(await user.ok('kafka-lab status --lang ko')).toBe(inKorean);
   expect(await user.ok('kafka-lab status')).not.toBe(inKorean);
+});
+
+test('the trainer sees the exercise that the learner knew, although it will return', async () => {
+  const user = new User();
+  user.write('a.yaml', '{title: a, goal: b, answer: 2, solution: [c], other: [d], wrong: [e]}');
+  await user.ok('kafka-lab practice a.yaml', 'kafka-lab practice answer 2');
+  expect(await user.ok('kafka-lab practice next')).toContain('You knew 1 of 1');
+  await user.ok('kafka-lab lab hand-in --all --name ann');
+  expect(await user.ok('kafka-lab lab report ann-all.json')).toMatch(/Exercises known\nann +1 of 1/);
+});
+
+test("during an exam's drill, each way to hand in works or names one that does", async () => {
+  const user = new User();
+  user.write('exam.yaml', 'id: one\ntitle: One\nseed: 2\ntasks:\n  - drill: 1\n');
+  await user.ok('kafka-lab exam start exam.yaml');
+  for (const words of ['lab hand-in', 'drill hand-in'])
+    expect(await user.run(`kafka-lab ${words} --name ann`)).toMatchObject({
+      stderr: expect.stringContaining('kafka-lab exam hand-in'),
+      exitCode: 1,
+    });
+  expect(await user.ok('kafka-lab lab hand-in --all --name ann')).toContain('exams: 1');
 });

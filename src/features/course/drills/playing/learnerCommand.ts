@@ -1,6 +1,6 @@
 import { toText } from '../../../../base/bytes';
 import type { Message } from '../../../../base/text/phrase';
-import type { CallReader } from '../../../../base/typedCall';
+import { type CallReader, optionValue } from '../../../../base/typedCall';
 import { readFileFromDisk } from '../../../../host/files/wholeText';
 import { currentHost } from '../../../../host/host';
 import { currentCommand } from '../../../../host/process/commandState';
@@ -28,7 +28,11 @@ export async function runInDrill(
   // `explain` hides the drill's cluster by itself. In an exam, it could give away the answer to a later question.
   if (kind === 'closed' && words[1] === 'explain' && RunningDrill.load(context).record.exam === undefined)
     return undefined;
-  const refusal = refusalOf(words, readCall);
+  const isHandIn = kind === 'closed' && words[1] === 'lab' && words[2] === 'hand-in';
+  const isInExam = isHandIn && RunningDrill.load(context).record.exam !== undefined;
+  // An exam's hand-in has the commands of its running drill.
+  if (isInExam && optionValue(readCall(words), 'all') !== undefined) return undefined;
+  const refusal = isHandIn ? handInRefusal(isInExam) : refusalOf(words, readCall);
   if (refusal) {
     context.err(localized(context, refusal));
     return 1;
@@ -105,13 +109,17 @@ function howToEndInput(): Message {
     : ['Type all lines, then press Ctrl-D.'];
 }
 
+function handInRefusal(isInExam: boolean): Message {
+  return isInExam
+    ? ['This drill belongs to an exam. Hand in the whole exam: kafka-lab exam hand-in']
+    : ['A running drill cannot be handed in. Finish it first: kafka-lab drill finish'];
+}
+
 function refusalOf(words: readonly string[], readCall: CallReader): Message | undefined {
   const kind = kindOf(words, readCall);
   if (kind === 'wait' && waitOf(words, readCall) === undefined)
     return ['Write a duration of at most 30 days, such as: kafka-lab clock advance 2m'];
   if (kind !== 'closed') return undefined;
-  if (words[1] === 'lab' && words[2] === 'hand-in')
-    return ['A running drill cannot be handed in. Finish it first: kafka-lab drill finish'];
   const hasSubcommands = ['fault', 'clock', 'broker', 'controller'].includes(words[1]!);
   const command = isScheduled(words, readCall) ? '--after' : words.slice(0, hasSubcommands ? 3 : 2).join(' ');
   return ['{0} is not open during a drill. See what is open: kafka-lab drill', command];

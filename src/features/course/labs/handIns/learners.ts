@@ -19,7 +19,8 @@ export interface LearnerResult extends HandInResult {
   /** The mean of the exams. */
   readonly examScore: number | null;
   /** Numbers of exercises. Null if no hand-in has the state of practice. */
-  readonly practice: { readonly tried: number; readonly due: number; readonly learned: number } | null;
+  /** An exercise is known if its last try was right, and learned if it no longer returns. */
+  readonly practice: Readonly<Record<'tried' | 'known' | 'due' | 'learned', number>> | null;
 }
 
 /** One result for each name. Work that was handed in several times counts once, with its best result. */
@@ -105,5 +106,6 @@ function latestCounts(states: readonly LearnerPractice[]): LearnerResult['practi
   const exercises = states.toSorted((one, other) => one.atMs - other.atMs).at(-1)?.exercises;
   if (!exercises) return null;
   const count = (wanted: string) => exercises.filter(({ state }) => state === wanted).length;
-  return { tried: exercises.length, due: count('due'), learned: count('learned') };
+  const known = exercises.filter(({ isKnown, state }) => isKnown ?? state !== 'due').length;
+  return { tried: exercises.length, known, due: count('due'), learned: count('learned') };
 }

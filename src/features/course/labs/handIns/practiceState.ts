@@ -1,11 +1,18 @@
-import { array, type InferOutput, number, object, picklist, safeParse, string } from 'valibot';
+import { array, boolean, type InferOutput, number, object, optional, picklist, safeParse, string } from 'valibot';
 import { jsonValueOf } from '../../../../base/schemas';
 
 const practiceSchema = object({
   /** The real time of the hand-in. */
   atMs: number(),
   /** Only those that the learner has tried. */
-  exercises: array(object({ id: string(), state: picklist(['due', 'new', 'later', 'learned']) })),
+  exercises: array(
+    object({
+      id: string(),
+      state: picklist(['due', 'new', 'later', 'learned']),
+      /** The last try was right. A hand-in from before 4.0.0 lacks it. */
+      isKnown: optional(boolean()),
+    }),
+  ),
 });
 const handInSchema = object({ data: object({ name: string(), practice: practiceSchema }) });
 

@@ -10,12 +10,12 @@ export const learnerTextColumns: readonly LearnerColumn[] = [
   [['Score'], ({ score }) => percent(score) ?? '-'],
   [['Hints'], ({ hints }) => hints],
   [['Solutions'], ({ solutions }) => solutions],
-  [['Exercises'], ({ practice }) => (practice ? fraction(practice.learned, practice.tried) : '-')],
+  [['Exercises'], ({ practice }) => (practice ? fraction(practice.known, practice.tried) : '-')],
   [['Drills'], ({ drillsPassed, drillsPlayed }) => fraction(drillsPassed, drillsPlayed)],
   [['Exam'], ({ examScore }) => percent(examScore) ?? '-'],
 ];
 
-export const learnerLegend: Phrase = ['Labs: done/begun. Exercises: learned/tried. Drills: passed/played.'];
+export const learnerLegend: Phrase = ['Labs: done/begun. Exercises: known/tried. Drills: passed/played.'];
 
 /** They follow the columns of a lab. A spreadsheet would read a fraction as a date. */
 export const learnerCsvColumns: readonly LearnerColumn[] = [

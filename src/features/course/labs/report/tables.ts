@@ -88,9 +88,9 @@ export function learnerTable(learners: readonly LearnerResult[]): Table {
 /** The learners who have practised. */
 export function practiceTable(learners: readonly LearnerResult[]): Table {
   const rows = learners.flatMap(({ name, practice }): Row[] =>
-    practice ? [[name, ['{1} of {0}', practice.tried, practice.learned]]] : [],
+    practice ? [[name, ['{1} of {0}', practice.tried, practice.known]]] : [],
   );
-  return [[['Name'], ['Exercises learned']], ...rows];
+  return [[['Name'], ['Exercises known']], ...rows];
 }
 
 export function learnerCsvTable(learners: readonly LearnerResult[]): Table {

@@ -44,7 +44,7 @@ export function dueExerciseCount({ home, wallClock }: CliContext): number {
 export function practiceState({ home, wallClock }: CliContext): PracticeState | undefined {
   const cards = unlessFailed(() => readPractice(home).cards) ?? [];
   const atMs = wallClock();
-  const exercises = cards.map((card) => ({ id: card.key, state: stateOf(card, atMs) }));
+  const exercises = cards.map((card) => ({ id: card.key, state: stateOf(card, atMs), isKnown: card.rightInARow > 0 }));
   return exercises.length > 0 ? { atMs, exercises } : undefined;
 }
 
