@@ -118,6 +118,8 @@ describe.skipIf(!browserPath)("the guide's buttons", { timeout: 300_000 }, () =>
     const visitor = await open();
     const { terminal, guide, dialog } = visitor;
     await terminal.run('kafka-lab practice find-stopped-brokers --seed 1');
+    for (const line of ['hint', 'hint']) await terminal.run(line);
+    await expectQuestion(visitor, 'Show the command', 'counts as missed');
     await visitor.press('Skip the exercise');
     await visitor.press('Skip the exercise', dialog);
     await visitor.press('Finish the round');

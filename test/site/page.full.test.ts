@@ -358,13 +358,16 @@ describe.skipIf(!browserPath)('the page', () => {
     await visitor.waitForText(picture, 'closed during practice');
     const { output } = await runInEngine(page, 'kafka-lab practice solution --format json');
     await terminal.run(JSON.parse(output).data.exercise.solution.join('; '));
-    await terminal.waitForText('✓ Right');
+    await terminal.waitForText('✓ Done with the solution');
     await visitor.waitForText(guide, 'Finish the round');
     await terminal.run('');
     await visitor.waitForText(guide, 'You knew 0 of 2');
-    await visitor.press('Guide');
     await visitor.press('Close the result');
     await visitor.waitForText(guide, '1. Create a topic');
+    await terminal.run('kafka-lab practice --seed 1');
+    await visitor.waitForText(guide, 'Exercise 1 of');
+    await terminal.run('kafka-lab lab start 2');
+    await guide.getByRole('button', { name: 'Begin the lab' }).waitFor({ state: 'visible' });
   });
 
   test("edits files, and shows a stranger's lab as text, also if localStorage is blocked", async () => {

@@ -55,6 +55,7 @@ describe.skipIf(!browserPath)('the picture in the site', () => {
     expect(await copy.evaluate((each) => getComputedStyle(each).textDecorationLine)).toBe('none');
     await terminal.waitForText(/slow-follower 2\n.*produce orders m3 --acks 1\n.*kill 1\n.*advance 10s/s);
     await page.getByTitle('kafka-lab undo 4').click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Undo, and go back to the story' }).click();
     await page.locator('.site-story-button', { hasText: 'orders paid' }).waitFor();
   });
 

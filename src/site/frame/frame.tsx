@@ -42,12 +42,8 @@ export function Frame() {
   // A narrow window then shows the numbers above the picture.
   useEffect(() => void (isCounting && setView('guide')), [isCounting]);
   const isPractising = kind === 'practice';
-  useEffect(() => {
-    if (!isPractising) return undefined;
-    setView('guide');
-    // The summary of a round needs the whole of a narrow window.
-    return () => setView('terminal');
-  }, [isPractising]);
+  // The guide has the goal of an exercise, and after a round its result or the lesson that has begun.
+  useEffect(() => setView('guide'), [isPractising]);
   const isLabWithoutPicture = lesson?.ok === true && lesson.value.kind === 'lab' && lesson.value.isPictureClosed;
   const isLabWithPicture = kind === 'lab' && !isLabWithoutPicture;
   const focusGuide = () => {

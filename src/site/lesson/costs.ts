@@ -56,6 +56,19 @@ const costlyCommands: readonly CostlyCommand[] = [
     command: /^practice reset/,
     cost: (lesson) => lesson.kind === 'practice' && !lesson.isDone && ['Your changes in this exercise are taken back.'],
   },
+  {
+    command: /^practice hint/,
+    cost: (lesson) =>
+      lesson.kind === 'practice' &&
+      lesson.isSolutionNext &&
+      !lesson.isMissed &&
+      !lesson.isDone && ['The exercise counts as missed, and you see its solution.'],
+  },
+  {
+    command: /^undo \d/,
+    cost: (lesson) =>
+      lesson.kind === 'own' && ['This takes back all your commands since the story. kafka-lab redo repeats them.'],
+  },
   { command: /^practice skip/, cost: () => ['The exercise counts as missed, and you see its solution.'] },
 ];
 

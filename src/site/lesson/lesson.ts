@@ -174,6 +174,7 @@ export interface PracticeLesson {
   readonly isQuestion: boolean;
   /** The learner has solved or skipped the exercise. */
   readonly isDone: boolean;
+  readonly isMissed: boolean;
   /** The next hint shows the commands. */
   readonly isSolutionNext: boolean;
   /** All exercises, once the last one is done. */

@@ -26,6 +26,7 @@ export function practiceLesson(context: CliContext): PracticeLesson {
     goal: richText(textsIn(exercise, language).goal),
     isQuestion: exercise.answer !== undefined,
     isDone: item.isDone,
+    isMissed: item.isMissed,
     isSolutionNext: item.hints + 1 >= lastHint,
     result: items.every(({ isDone }) => isDone)
       ? items.map((each) => ({

@@ -17,6 +17,7 @@ export const practiceSentences = {
   'You have tried all exercises of this set, and none is due. See when they return: kafka-lab practice list':
     '이 범위의 문제를 모두 풀어 봤고, 지금 복습할 문제는 없습니다. 복습 일정: kafka-lab practice list',
   'leave the round': '연습 멈추기',
+  'Done with the solution, so it counts as missed.': '풀이를 보고 해결했으므로 틀린 문제로 기록됩니다.',
   'Right.': '맞았습니다.',
   'Not yet. {0}': '아직 끝나지 않았습니다. {0}',
   'The goal is not reached yet.': '아직 목표를 이루지 못했습니다.',

@@ -257,6 +257,8 @@ export const siteSentences = {
   'The drill ends, and you get the score for what you have done so far.':
     '훈련이 끝나고, 지금까지 한 작업으로 점수를 매깁니다.',
   'Your changes in this exercise are taken back.': '이 문제에서 바꾼 내용이 취소됩니다.',
+  'This takes back all your commands since the story. kafka-lab redo repeats them.':
+    '체험을 벗어난 뒤 실행한 명령을 모두 되돌립니다. kafka-lab redo로 다시 실행할 수 있습니다.',
   'The exercise counts as missed, and you see its solution.': '틀린 문제로 기록되고 풀이가 표시됩니다.',
   'Both terminals are busy, so this waits. Ctrl-C also cancels it: {0}':
     '두 터미널이 모두 사용 중이어서 이 명령은 대기합니다. Ctrl-C를 누르면 이 명령도 취소됩니다: {0}',

@@ -111,7 +111,10 @@ export class RoundPrinter {
         ]);
       return;
     }
-    const [first, ...rest] = markdownLines(`${translate(['Right.'])} ${this.explanation()}`, this.columns - 2, paint);
+    const praise = translate([
+      round.item.hints === lastHint ? 'Done with the solution, so it counts as missed.' : 'Right.',
+    ]);
+    const [first, ...rest] = markdownLines(`${praise} ${this.explanation()}`, this.columns - 2, paint);
     this.printLines([`${paint.good('\u2713')} ${first}`, ...rest.map((line) => `  ${line}`)]);
     if (!round.usedUsualWay) this.printSolution();
   }
