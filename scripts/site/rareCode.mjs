@@ -9,6 +9,7 @@ const rareModules = [
   /^src\/features\/(?:advice|course\/(?:drills|exams|labs|learn|practice|share))\//,
   /^src\/features\/\w+\/(?:checks|commandsOnPath|completion|copies|docker|scripts|servers|watch)\//,
   /^src\/features\/(?:operations\/setup\/initFromCompose|views\/picture\/(?:pageText|serve|svg))\.ts$/,
+  /^src\/(?:host\/shell\/commands\/processPrograms|features\/common\/command\/scripts\/shellServers)\.ts$/,
   /^src\/site\/(?:accident\/accidentFilm|lesson\/practiceLesson)\.ts$/,
   /^src\/kafka\/tools\/(?!(?:topics|console-producer|console-consumer)\/)[^/]+\/run\.ts$/,
 ];

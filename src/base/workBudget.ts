@@ -12,12 +12,14 @@ export const workUnitsPer = {
   patternInstruction: 0.1,
 } as const;
 
-/** Counts the work of a stranger's commands. `host/process/replayBudget` implements it. */
+/** Counts the work of a stranger's commands (`host/process/replayBudget`), or watches the time of a test. */
 export interface WorkBudget {
   /** Counts work at a place that must not fail. The next `spend` reports an exceeded limit. */
   add(units: number): void;
   /** @throws TranslatedCommandError, from the first exceeded limit on at each call */
   spend(units: number): void;
+  /** A wait that lets the process notice signals, if the command has worked for long without one. */
+  dueBreak?(): (() => Promise<void>) | undefined;
 }
 
 let lookUp: () => WorkBudget | undefined = () => undefined;

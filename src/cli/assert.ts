@@ -1,7 +1,6 @@
-import type { Command } from 'commander';
-import { assertChecks } from '../features/common/checks/assert';
+import { type Command, Option } from 'commander';
+import { type AssertOptions, assertChecks } from '../features/common/checks/assert';
 import type { CliContext } from '../features/common/command/context';
-import type { FormatOption } from '../features/common/command/printing/output';
 import { formatOption } from './arguments';
 import { example } from './help';
 
@@ -22,7 +21,12 @@ export function addAssertCommand(program: Command, context: CliContext): void {
     .purpose('reads')
     .argument('<check...>', 'what must be true, each check in quotes')
     .description('check the cluster: exit with 0 if all checks pass, else with 1 and the reason')
+    .addOption(
+      new Option('--condition', 'only answer with the exit code: print nothing, and never fail a test').conflicts(
+        'format',
+      ),
+    )
     .addOption(formatOption())
     .addHelpText('after', example(...commonChecks))
-    .action((texts: readonly string[], options: FormatOption) => assertChecks(context, texts, options));
+    .action((texts: readonly string[], options: AssertOptions) => assertChecks(context, texts, options));
 }

@@ -5,13 +5,21 @@ import { languageCodes } from '../base/text/language';
 import type { Phrase } from '../base/text/phrase';
 import { UnknownEncoding } from '../base/text/unknownEncoding';
 import { currentActivity } from '../features/common/activity/current';
-import { CheckFailed, type CliContext, CliExit, CliRefusal, CliUsageError } from '../features/common/command/context';
+import {
+  CheckFailed,
+  type CliContext,
+  CliExit,
+  CliRefusal,
+  CliUsageError,
+  ConditionIsFalse,
+} from '../features/common/command/context';
 import { mayReport } from '../features/common/command/hints/freePlay';
 import { printHintLine, showsHints } from '../features/common/command/hints/hint';
 import { warnOfLoss } from '../features/common/command/hints/lossWarning';
 import { localized, useLanguageForNotices, userTranslator } from '../features/common/command/language';
 import { addAnswers, answerWord } from '../features/common/command/printing/faq';
 import { manualPath } from '../features/common/command/printing/guidePage';
+import { noteExit, usageExitCode } from '../features/common/command/reportFailure';
 import { refuseIfClosedByExam } from '../features/course/exams/closedCommands';
 import { printWaitingWork } from '../features/course/exams/waitingWork';
 import { hintAtCourseElsewhere } from '../features/course/learn/workElsewhere';
@@ -258,8 +266,6 @@ async function printHelp(program: Command, context: CliContext, words: readonly 
   return word === undefined || others.length > 0 ? undefined : addAnswers(context, word);
 }
 
-const usageExitCode = 2;
-
 /**
  * Runs kafka-lab. Returns the exit code: 0 on success, 1 after a refusal or a failed check, 2 for wrong usage.
  * A command can choose another code with CliExit.
@@ -270,9 +276,10 @@ export async function cli(context: CliContext): Promise<number> {
   if (context.argv.length === 0 || onlyLanguage) {
     for (const line of frontDoorLines(userTranslator(context))) context.err(line);
     if (context.streams.isTerminal(2)) printWaitingWork(context);
-    return usageExitCode;
+    return noteExit(usageExitCode, ['It has no arguments.']);
   }
   const fail = (message: Phrase, exitCode = 1): number => {
+    noteExit(exitCode, message);
     context.err(localized(context, message));
     return exitCode;
   };
@@ -325,8 +332,9 @@ export async function cli(context: CliContext): Promise<number> {
   } catch (error) {
     // A command that fails may have changed something before, and its message stays the last line.
     await report?.(/* hasSucceeded */ false);
-    if (error instanceof CheckFailed) return 1;
-    if (error instanceof CliExit) return error.exitCode;
+    if (error instanceof ConditionIsFalse) return 1;
+    if (error instanceof CheckFailed) return noteExit(1);
+    if (error instanceof CliExit) return noteExit(error.exitCode);
     if (error instanceof CliRefusal || error instanceof RefusedOperation || error instanceof UnknownEncoding) {
       const exitCode = fail(error.phrase);
       const hint = typed && error instanceof RefusedOperation && refusedIdsHint(typed, argv, error.acceptedIds);
@@ -336,7 +344,7 @@ export async function cli(context: CliContext): Promise<number> {
     }
     if (error instanceof CliUsageError) return failUsage(error.problem);
     if (error instanceof ShellEndedError) return fail(error.phrase);
-    if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : usageExitCode;
+    if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : noteExit(usageExitCode);
     throw error;
   }
 }

@@ -1,7 +1,7 @@
 import { type Command, Option } from 'commander';
 import type { ProfileId } from '../base/profiles/profile';
 import { profiles } from '../base/profiles/profiles';
-import type { CliContext } from '../features/common/command/context';
+import { type CliContext, CliUsageError } from '../features/common/command/context';
 import { defaultLimitSeconds } from '../features/common/command/scripts/testedScript';
 import type { TestOptions } from '../features/waysIn/scripts/test';
 import { formatOption, invalidValue, seedNumber, wholeNumber } from './arguments';
@@ -15,9 +15,14 @@ export function addTestCommand(program: Command, context: CliContext): void {
   program
     .command('test')
     .purpose('reads')
-    .argument('<path...>', 'a script, a folder with .sh files, or a Markdown file')
+    .argument(
+      '<path...>',
+      "a script, a folder with .sh files, or a Markdown file. Words after -- are the scripts' arguments",
+    )
     .description('run scripts as tests, each with its own cluster and without waits')
-    .option('--update', 'write the output of each script into NAME.golden')
+    .option('--update', 'write the output and the errors of each script into NAME.golden')
+    .option('--setup <file>', 'run this script before each one, in the same shell and cluster')
+    .option('--shell', 'run the named files in your bash, with your real files and programs')
     .addOption(
       new Option('--profile <profile>', "run with this version and mode instead of the script's; can be repeated")
         .choices(Object.keys(profiles))
@@ -42,11 +47,15 @@ export function addTestCommand(program: Command, context: CliContext): void {
         'kafka-lab test crash.sh',
         'kafka-lab test crash.sh --profile 3.9-zk --profile 4.3-kraft',
         'kafka-lab test crash.sh --seeds 20',
+        'kafka-lab test crash.sh --setup topics.sh -- pay',
       ),
     )
-    .action(async (paths: readonly string[], options: TestOptions) =>
-      (await import('../features/waysIn/scripts/test')).runTests(context, paths, options),
-    );
+    .action(async (words: readonly string[], options: TestOptions) => {
+      const args = context.argv.includes('--') ? context.argv.slice(context.argv.indexOf('--') + 1) : [];
+      const paths = words.slice(0, words.length - args.length);
+      if (paths.length === 0) throw new CliUsageError(["missing required argument '{0}'", 'path']);
+      return (await import('../features/waysIn/scripts/test')).runTests(context, paths, { ...options, args });
+    });
 }
 
 function profileList(text: string, earlier: readonly ProfileId[] = []): readonly ProfileId[] {

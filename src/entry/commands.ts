@@ -39,7 +39,9 @@ import { CommandRecorder } from '../storage/sessions/commandRecorder';
 import { closeSessions, openSession, openSessions, withRecorder, withSession } from '../storage/sessions/openSessions';
 import { runCli } from './runCli';
 import { runTool } from './runTool';
+import { runToolInTest } from './runToolInTest';
 import { runToolWithHint } from './runToolWithHint';
+import { withOutcome } from './withOutcome';
 
 // The numbers in `isTerminal` and `output.write` are file descriptors: 0 is stdin, 1 is stdout and 2 is stderr.
 
@@ -135,9 +137,11 @@ async function dockerContext(
   return Object.assign(context, { printNoticeForNodes: () => printNoticeForNodes(context) });
 }
 
-/** Only a terminal gets hints, so a script need not load their code unless it asks for the report. */
+/** Only a terminal and a test get hints, so a script need not load their code unless it asks for the report. */
 function toolRunnerFor(streams: Streams): typeof runToolWithHint {
-  return streams.isTerminal(2) || currentCommand().environment.KAFKA_LAB_REPORT ? runToolWithHint : runTool;
+  const { environment, outcome } = currentCommand();
+  if (outcome) return runToolInTest;
+  return streams.isTerminal(2) || environment.KAFKA_LAB_REPORT ? runToolWithHint : runTool;
 }
 
 /** A lab's shell gets a command's output only at its end, so `docker exec k yes` would never end. In characters. */
@@ -270,10 +274,13 @@ function noteRunInLab(words: readonly string[], exitCode: number): void {
 /** Like `runCommand`, but it also finishes the output. If a part of it is lost, the command fails. */
 export async function runAsProgram(name: string, argv: readonly string[], streams: Streams): Promise<number> {
   const script = bashScriptAround();
-  const run = async () => {
+  const runToEnd = async () => {
     const exitCode = await runCommand(name, argv, streams);
     const writeError = streams.output.finish();
     return writeError === undefined ? exitCode : reportLostOutput(streams, writeError, exitCode);
   };
+  const { outcomeListener, environment } = currentCommand();
+  const isInTest = outcomeListener !== undefined || environment.KAFKA_LAB_TEST_OUTCOMES !== undefined;
+  const run = isInTest ? () => withOutcome([name, ...argv], streams.output, runToEnd) : runToEnd;
   return script ? runInTurn(script, argv, streams, run) : run();
 }

@@ -1,4 +1,6 @@
+import { errorKindOf, rootCauseOf } from '../base/jvm/exception';
 import { LimitReached } from '../base/jvm/limit';
+import type { Profile } from '../base/profiles/profile';
 import type { Translator } from '../base/text/phrase';
 import { english } from '../base/text/phrase';
 import { pause, terminalColumns, withProgress } from '../features/common/command/commandStreams';
@@ -9,12 +11,14 @@ import { terminalTranslator } from '../features/common/command/language';
 import { LabOutput } from '../features/common/command/printing/labOutput';
 import { reachableCluster } from '../features/common/command/toolRuns/commandEnvironment';
 import { toolInput } from '../features/common/command/toolRuns/toolInput';
+import { adviceForRelease, noteUnknownHosts } from '../features/common/command/toolRuns/toolOutcome';
 import { toolWaits } from '../features/common/command/toolRuns/toolWaits';
 import type { ToolWatcher } from '../features/common/command/toolRuns/toolWatcher';
 import { waitForStartingServers } from '../features/operations/servers/afterStart';
 import { currentHost, fileSystem } from '../host/host';
 import type { CommandState } from '../host/interfaces/processes';
 import { currentCommand } from '../host/process/commandState';
+import { noteCannotRun, noteError } from '../host/process/outcome';
 import type { Streams } from '../host/terminal/streams';
 import { missingToolMessage, runClassHint, tools } from '../kafka/tools/registry';
 import type { ToolContext } from '../kafka/tools/tool';
@@ -56,10 +60,19 @@ export async function runTool(
   };
   const { profile } = session.view;
   const translate: Translator = (phrase) => terminalTranslator(streams)(phrase);
+  const noteUndone: ToolContext['noteUndone'] = (error, message) => {
+    if (!state.outcome) return;
+    if (typeof error === 'string') noteError(error, message ?? error);
+    else noteError(errorKindOf(error), message ?? rootCauseOf(error).message ?? error.exception);
+  };
+  const noteMissing: ToolContext['noteMissing'] = (message, isIn) => {
+    if (state.outcome) noteCannotRun(message, adviceForRelease(profile, isIn));
+  };
   const missingReason = missingToolMessage(name, profile);
   if (!tool || missingReason !== undefined) {
     output.printMessage(translate(missingReason ?? `${name} is not simulated`));
     watcher?.noteLine(2, english(missingReason ?? ''));
+    noteMissing(english(missingReason ?? name), (other) => worksIn(name, other));
     return 1;
   }
   // If the real release has no script for this tool, the hint shows the call with kafka-run-class.
@@ -90,7 +103,10 @@ export async function runTool(
     noteFailure: (thrown) => {
       currentCommand().toolFailure = thrown;
       watcher?.noteError(thrown.message ?? thrown.exception);
+      noteUndone(thrown);
     },
+    noteUndone,
+    noteMissing,
     noteParsed: watcher?.noteParsed,
     noteErrorMessage: watcher?.noteError,
     out: (line) => printLine(1, line),
@@ -121,6 +137,11 @@ export async function runTool(
   return withProgress(streams, translate, async () => tool(context)).finally(() => labOutput?.endFolding());
 }
 
+function worksIn(name: string, profile: Profile): boolean {
+  const lacksZooKeeper = name.startsWith('zookeeper-') && !('zookeeper.connect' in profile.serverProperties);
+  return !lacksZooKeeper && missingToolMessage(name, profile) === undefined;
+}
+
 /** Lets hints and labs learn what the tool's clients do. */
 function watchedEnvironment(
   environment: ToolContext['environment'],
@@ -138,6 +159,7 @@ function watchedEnvironment(
       if (giveUpMs && environment.clock.ownMs >= giveUpMs) throw new LimitReached('The tool keeps failing.');
     },
     noteClient: watcher?.noteClient,
+    noteServers: state.outcome && ((servers) => noteUnknownHosts(session.view, servers)),
     noteRead: watcher && !hidesHints ? readRecorder(session) : undefined,
   };
 }

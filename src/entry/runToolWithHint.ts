@@ -67,7 +67,7 @@ export async function runToolWithHint(
   }
 }
 
-function noteSearches(streams: Streams, openContext: OpenContext): NoteSearches {
+export function noteSearches(streams: Streams, openContext: OpenContext): NoteSearches {
   const currentView = () => openSessions().at(-1)?.view;
   const slip = async (run: ToolRun) => {
     const session = openSessions().at(-1);

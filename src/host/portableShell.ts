@@ -26,8 +26,8 @@ export function portableShell({ withOwnInterrupt, startProcess, programs }: Prom
     userShell: 'bash',
     startsPrograms: false,
     needsMoreInput,
-    startForLab: (folder, tools, answerCall, _linksFolder, timeoutMs, clock) =>
-      new PortableLabShell(currentHost(), folder, tools, answerCall, timeoutMs, clock),
+    startForLab: (folder, tools, answerCall, _linksFolder, timeoutMs, clock, servers) =>
+      new PortableLabShell(currentHost(), folder, tools, answerCall, timeoutMs, clock, servers),
     runScript: ({ bytes, file }, tools) => {
       const session = sessionOf(tools, { isInteractive: false, programs });
       return file

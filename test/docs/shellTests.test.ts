@@ -18,12 +18,27 @@ function runWith(files: Readonly<Record<string, string>>, line: string): Answer 
   return sandbox.shell(`hash kafka-lab; ${line}`, { TZ: 'America/Lima', TMPDIR: sandbox.folder });
 }
 
-const [script, firstTest, variations, exporting, toLab, inOwnShell, standIn] = blocksIn('sh');
+const [script, firstTest, variations, setUp, polling, exporting, toLab, inOwnShell, standIn] = blocksIn('sh');
 const golden = blocksIn('text')[0]!;
 
 test('the script of docs/guide/scripts.md is a test with this golden file, and becomes a lab', () => {
   const lines = `set -e\n{ ${firstTest}${variations}${toLab}} > said.txt\ncat crash.golden`;
   expect(runWith({ 'crash.sh': script! }, lines)).toEqual({ stdout: golden, stderr: '', exitCode: 0 });
+});
+
+test('the set-up of docs/guide/scripts.md gives a script what it needs', () => {
+  const shorten =
+    'kafka-topics.sh --zookeeper $ZOOKEEPER --describe --topic $1 && ssh kafka2 sudo systemctl stop kafka';
+  const answer = runWith(
+    { 'before.sh': setUp!, 'shorten.sh': shorten },
+    'kafka-lab test shorten.sh --setup before.sh -- pay',
+  );
+  expect(answer).toEqual({ stdout: expect.stringContaining('1 passed, 0 failed'), stderr: '', exitCode: 0 });
+});
+
+test('the loop of docs/guide/scripts.md passes with --shell', () => {
+  const answer = runWith({ 'poll.sh': script!.replace('sleep 120\n', polling!) }, 'kafka-lab test poll.sh --shell');
+  expect(answer).toEqual({ stdout: expect.stringContaining('1 passed, 0 failed'), stderr: '', exitCode: 0 });
 });
 
 test('the typed commands of docs/guide/scripts.md become a test', () => {

@@ -17,6 +17,12 @@ export function findException(thrown: JavaException | undefined, className: stri
   return !thrown || thrown.exception.endsWith(`.${className}`) ? thrown : findException(thrown.cause, className);
 }
 
+export const rootCauseOf = (thrown: JavaException): JavaException =>
+  thrown.cause ? rootCauseOf(thrown.cause) : thrown;
+
+/** The class of the root cause, without its package. A test knows an error by this name. */
+export const errorKindOf = (thrown: JavaException): string => rootCauseOf(thrown).exception.replace(/^.*[.$]/, '');
+
 /** `new IllegalArgumentException(message)`. */
 export function illegalArgument(message: string): JavaException<string> {
   return { exception: 'java.lang.IllegalArgumentException', message };

@@ -1,14 +1,10 @@
 import { unlessFailed } from '../../base/unlessFailed';
+import { relativePath } from '../files/relativePath';
 import type { Host } from '../host';
+import type { SystemError } from '../interfaces/files';
 
 /** The names of the folders on the way to a borrowed one. They are fixed, so that no output has the real ones. */
 const ownNames = ['up5', 'up4', 'up3', 'up2', 'up1', 'here'];
-
-/** A copy for other programs gets links to these folders, and to what lies beyond these limits. */
-const linkedNames = ['node_modules', '.git'];
-const maxCopiedEntries = 5000;
-const maxCopiedBytes = 200_000_000;
-const maxScannedBytes = 100_000;
 
 /**
  * A private copy of a user's folder and of the folders above it. An entry is copied when it is first used, so the copy
@@ -27,6 +23,10 @@ export class BorrowedFolder {
   private readonly aliases = new Map<string, string>();
   /** Each path is copied only once, so a file that the script has removed stays away. */
   private readonly fetched = new Set<string>();
+  /** The target of each copied symbolic link. It is an absolute path inside the copy, so a box can rely on it. */
+  private readonly links = new Map<string, string>();
+  /** The first entry that could not be copied, as on a full disk. The script would take it for missing. */
+  failure: { readonly file: string; readonly error: SystemError } | undefined;
 
   /**
    * @param top a real folder for the copy
@@ -56,16 +56,28 @@ export class BorrowedFolder {
     const { sep } = this.host.paths;
     if (!path.startsWith(this.top + sep)) return path;
     const names = path.slice(this.top.length + 1).split(sep);
-    return names.reduce((folder, name) => (name === '' ? folder + sep : this.fetchEntry(folder, name)), this.top);
+    return names.reduce(
+      (folder, name) => (name === '' ? folder + sep : this.fetchEntry(this.behindLink(folder), name)),
+      this.top,
+    );
   }
 
   /** Call it before a folder is listed, or with `isDeep` before it is moved. */
   fetchContent(path: string, isDeep: boolean): void {
-    const folder = this.host.paths.resolve(path);
+    const folder = this.behindLink(this.host.paths.resolve(path));
     for (const name of this.namesIn(folder)) {
       const entry = this.fetchEntry(folder, name);
-      if (isDeep) this.fetchContent(entry, isDeep);
+      if (isDeep && !this.links.has(entry)) this.fetchContent(entry, isDeep);
     }
+  }
+
+  /** The user's file for the real path of its copy. Undefined if the script has made the file itself. */
+  sourceOf(path: string): string | undefined {
+    const { paths } = this.host;
+    const copy = this.behindLink(this.fetch(path));
+    const folder = this.sources.get(paths.dirname(copy));
+    const source = folder === undefined ? undefined : paths.join(folder, paths.basename(copy));
+    return source !== undefined && this.copiedFiles.includes(source) ? source : undefined;
   }
 
   /** Call it when a folder is removed with its content. */
@@ -73,57 +85,6 @@ export class BorrowedFolder {
     const { paths } = this.host;
     const folder = paths.resolve(path) + paths.sep;
     for (const copy of this.sources.keys()) if ((copy + paths.sep).startsWith(folder)) this.sources.delete(copy);
-  }
-
-  /**
-   * Prepares the copy for programs, which cannot call `fetch`. It copies the folder itself, what a script names in the
-   * folders above, and each folder that the script reaches with `..`. All other entries become links.
-   */
-  fetchForPrograms(script: string): void {
-    const { files, paths } = this.host;
-    const left = { entries: maxCopiedEntries, bytes: maxCopiedBytes };
-    let scripts = script;
-    const copy = (folder: string, names: readonly string[]): void => {
-      const queue = names.map((name) => [folder, name] as const);
-      for (const [parent, name] of queue) {
-        const status = unlessFailed(() => files.status(paths.join(this.sources.get(parent)!, name)));
-        if (!status || linkedNames.includes(name) || left.entries <= 0 || status.size > left.bytes) continue;
-        if (this.fetched.has(paths.join(parent, name))) continue;
-        [left.entries, left.bytes] = [left.entries - 1, left.bytes - status.size];
-        const entry = this.fetchEntry(parent, name);
-        for (const inner of this.namesIn(entry)) queue.push([entry, inner]);
-        const isScript = name.endsWith('.sh') && status.isFile() && status.size < maxScannedBytes;
-        if (isScript) scripts += `\n${unlessFailed(() => files.readText(entry)) ?? ''}`;
-      }
-    };
-    copy(this.folder, this.namesIn(this.folder));
-    // A name such as usr in the root folder is part of an absolute path.
-    const above = [...this.sources].filter(
-      ([path, real]) => path.length < this.folder.length && real !== paths.dirname(real),
-    );
-    // A copied script may name further files.
-    for (let scanned = ''; scanned !== scripts; ) {
-      scanned = scripts;
-      for (const [folder] of above)
-        copy(
-          folder,
-          this.namesIn(folder).filter((name) => hasName(scanned, name)),
-        );
-    }
-    // A pattern or a variable can stand for any entry there. These come last, because they may use up the limits.
-    for (const [folder] of above.slice(0, levelsUpIn(scripts))) copy(folder, this.namesIn(folder));
-    this.linkTheRest();
-  }
-
-  private linkTheRest(): void {
-    const { files, paths } = this.host;
-    for (const [path, copy] of this.aliases) unlessFailed(() => files.makeLink(copy, path));
-    for (const [folder, source] of this.sources) {
-      for (const name of this.namesIn(folder)) {
-        const path = paths.join(folder, name);
-        if (!this.fetched.has(path)) unlessFailed(() => files.makeLink(paths.join(source, name), path));
-      }
-    }
   }
 
   private namesIn(folder: string): readonly string[] {
@@ -143,32 +104,43 @@ export class BorrowedFolder {
     this.fetched.add(path);
     const real = paths.join(source, name);
     // An entry that the user cannot read counts as missing.
-    unlessFailed(() => {
-      const status = files.statusIfExists(real);
-      if (status?.isDirectory()) {
+    const status = unlessFailed(() => files.statusIfExists(real));
+    const target = status && this.linkTargetOf(path, real);
+    const bytes = target === undefined && status?.isFile() ? unlessFailed(() => files.read(real)) : undefined;
+    try {
+      if (target !== undefined) {
+        files.makeLink(target, path);
+        this.links.set(path, target);
+      } else if (status?.isDirectory()) {
         files.makeFolder(path);
         this.sources.set(path, real);
-      } else if (status?.isFile()) {
-        files.write(path, files.read(real), { mode: (status.mode & 0o777) | 0o600, ifExists: 'fail' });
+      } else if (bytes) {
+        files.write(path, bytes, { mode: (status!.mode & 0o777) | 0o600, ifExists: 'fail' });
         this.copiedFiles.push(real);
       }
-    });
+    } catch (error) {
+      this.failure ??= { file: real, error: error as SystemError };
+      unlessFailed(() => files.removeIfExists(path));
+    }
     return path;
   }
-}
 
-/** How far a script can reach upwards: by all its changes of the folder, and from there by its longest other path. */
-function levelsUpIn(script: string): number {
-  let [entered, longest] = [0, 0];
-  for (const command of script.split(/[\n;&|]/)) {
-    // `{1..3}` and `...` are no paths.
-    for (const path of command.match(/(?<![\w.])\.\.(?:\/\.\.)*(?![\w.])/g) ?? []) {
-      const levels = path.split('/').length;
-      if (/\b(?:cd|pushd)\s/.test(command)) entered += levels;
-      else longest = Math.max(longest, levels);
-    }
+  /** Where the copy of a symbolic link leads. Undefined for another entry, and for a link that leaves the copy. */
+  private linkTargetOf(path: string, real: string): string | undefined {
+    const { files, paths } = this.host;
+    // On Windows, a link needs a special right.
+    if (paths.sep !== '/' || !unlessFailed(() => files.entryIfExists(real)?.isSymbolicLink())) return undefined;
+    const way = relativePath(paths, files.realPath(paths.dirname(real)), files.realPath(real));
+    const target = paths.resolve(paths.dirname(path), way);
+    const fetched = target.startsWith(this.top + paths.sep) ? this.fetch(target) : undefined;
+    return fetched !== undefined && files.exists(fetched) ? fetched : undefined;
   }
-  return entered + longest;
+
+  /** The folder to which a copied link leads, unless the script has replaced the link. */
+  private behindLink(path: string): string {
+    const target = this.links.get(path);
+    return target !== undefined && unlessFailed(() => this.host.files.readLink(path)) === target ? target : path;
+  }
 }
 
 /** Whether a text has a file's name, and not only a longer one that contains it. */

@@ -10,6 +10,8 @@ export interface Layout {
   readonly home: string;
   /** The real folders by the paths at which the scripts see them. One path is `/`. */
   readonly mounts: Readonly<Record<string, string>>;
+  /** A path outside the script's own folders is only missing. Otherwise a box refuses it as one of the user's. */
+  readonly hidesUsersPaths?: true;
   /** It lies in one of the real folders. */
   readonly borrowed?: BorrowedFolder | undefined;
 }
@@ -54,7 +56,8 @@ export class Mounts {
       noteRefusal?.({ kind: 'write', path: absolute });
       throw systemError('EACCES', 'open', path);
     }
-    const usersPath = noteRefusal && use !== 'make' ? this.usersPath(absolute, mount) : undefined;
+    const isRefused = noteRefusal && use !== 'make' && !this.layout.hidesUsersPaths;
+    const usersPath = isRefused ? this.usersPath(absolute, mount) : undefined;
     // A final slash keeps its error for a file.
     const real = paths.join(mount.real, absolute.slice(mount.shown.length), path.endsWith('/') ? '/' : '');
     return usersPath ?? this.layout.borrowed?.fetch(real) ?? real;

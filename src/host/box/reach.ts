@@ -16,7 +16,7 @@ export interface LentFolder {
 export type Area = 'own' | 'lent' | 'top' | 'package' | 'outside';
 
 /** What the commands of kafka-lab read from their package. A checkout has more, such as its user's clusters. */
-export const packageData = ['fixtures', 'package.json', 'dist/jq.wasm', 'dist/page.js', 'dist/page.css'];
+export const packageData = ['fixtures', 'docs', 'package.json', 'dist/jq.wasm', 'dist/page.js', 'dist/page.css'];
 
 /** Decides which paths a box can reach. It never touches a file outside. */
 export class Reach {

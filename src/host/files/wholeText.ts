@@ -46,7 +46,13 @@ export function readBytes(path: string): Uint8Array {
 
 /** Like `readBytes`, but the listener of `onFileRead` does not see the file. */
 export function readUnreportedBytes(path: string): Uint8Array {
-  return (currentCommand().readFile ?? readFileFromDisk)(path);
+  const { readFile = readFileFromDisk, outcome } = currentCommand();
+  try {
+    return readFile(path);
+  } catch (error) {
+    if (outcome) outcome.unreadFile = path;
+    throw error;
+  }
 }
 
 /** Tells the listener of `onFileRead` that this command has used these bytes of a file. */

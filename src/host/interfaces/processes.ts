@@ -1,5 +1,6 @@
 import type { Deadline, TimeLimit } from '../../base/deadline';
 import type { JavaException } from '../../base/jvm/exception';
+import type { OutcomeListener, OutcomeNotes } from '../../base/text/commandOutcome';
 import type { Message } from '../../base/text/phrase';
 import type { RealTimeCause } from '../../base/text/realTimeNote';
 import type { WorkBudget } from '../../base/workBudget';
@@ -42,7 +43,7 @@ export interface CommandState {
   readonly stopScript?: (message: string) => void;
   /** Set for a test's script. It runs a calculation, and breaks it off at the script's time limit. */
   readonly runWithinLimit?: <T>(calculate: () => T) => T;
-  /** Limits a command of a link or a hand-in. Commands that run inside it share the budget. */
+  /** Limits a command of a link, a hand-in or a test. Commands that run inside it share the budget. */
   readonly workBudget?: WorkBudget | undefined;
   /** A tool ends if it logs an error after this much simulated time. */
   givesUpAfterMs?: number | undefined;
@@ -54,6 +55,10 @@ export interface CommandState {
   warn?: ((message: Message) => void) | undefined;
   /** Shows the output so far, and sleeps like `sleep`. Waits on a live clock use it. */
   pauseForWait?: ((ms: number, isWoken: () => boolean) => Promise<number | undefined>) | undefined;
+  /** Set for the commands of a test. */
+  readonly outcomeListener?: OutcomeListener | undefined;
+  /** Set while a command runs that has such a listener. */
+  outcome?: OutcomeNotes | undefined;
   /** The exception with which a tool of Kafka has ended. */
   toolFailure?: JavaException | undefined;
   /** A tool may end with 0 although its client has logged an error, or although it has read nothing. */

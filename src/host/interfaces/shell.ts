@@ -119,6 +119,23 @@ export interface ShellDisks {
   removal(paths: readonly string[]): readonly string[];
 }
 
+/** The processes and ports of the current command's cluster, at one moment. */
+export interface ShellServers {
+  readonly processes: readonly ServerProcess[];
+  /** What a connection to this address finds. */
+  probe(host: string, port: number): 'open' | 'refused' | 'unknown-host';
+}
+
+/** The Java process of a node, or of ZooKeeper. */
+export interface ServerProcess {
+  /** Each start gives a new one. */
+  readonly id: number;
+  readonly commandLine: string;
+  readonly isFrozen: boolean;
+  /** The words of the command that has the effect of a signal such as TERM. Undefined if the signal has none. */
+  commandFor(signal: string): readonly string[] | undefined;
+}
+
 /** The time for `date` and `sleep`. */
 export interface ShellClock {
   readonly nowMs: number;
@@ -153,6 +170,8 @@ export interface ShellTools {
   readonly run: (call: StubCall, streams: Streams) => Promise<number>;
   /** Only a shell that contains `ls`, `cat` and `rm` can show the disks. `output` gets the cluster's notices. */
   readonly disks?: (output: Output) => ShellDisks;
+  /** For `ps`, `pgrep`, `nc -z` and `kill`, if the shell contains them. */
+  readonly servers?: (output: Output) => Promise<ShellServers>;
   /** The cluster's clock, if the shell should use it instead of the computer's. @throws DiskFullError */
   readonly clock?: (output: Output) => ShellClock | undefined;
   /** Whether `run` handles the `dockerNames`. Otherwise they are the computer's programs, so a true must stay true. */
@@ -209,6 +228,7 @@ export interface Shell {
     linksFolder: string,
     timeoutMs?: number,
     clock?: ShellTools['clock'],
+    servers?: ShellTools['servers'],
   ): LabShell;
   /** Runs the user's script, and returns its exit code. */
   runScript(script: Script, tools: ShellTools): Promise<number>;

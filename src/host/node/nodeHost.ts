@@ -77,7 +77,8 @@ export function nodeHost(packageFolder: string): Host {
 const bash: Shell = {
   userShell: 'bash',
   startsPrograms: true,
-  startForLab: (...settings) => new LabBash(...settings),
+  startForLab: (folder, tools, answerCall, linksFolder, timeoutMs, clock) =>
+    new LabBash(folder, tools, answerCall, linksFolder, timeoutMs, clock),
   runScript: (script, tools) => runBashScript(script, tools),
   withPromptShell: (tools, action) => PromptBash.use(tools, action),
   needsMoreInput: (text) => isOpenInBash(text),

@@ -12,3 +12,6 @@ export const cannotExecuteExitCode = 126;
 
 /** GNU's `timeout` ends with it if it fails itself. */
 export const timeoutFailedExitCode = 125;
+
+/** Whether a signal, such as Ctrl-C, has ended a command. */
+export const isSignalExitCode = (exitCode: number): boolean => exitCode > 128;

@@ -45,9 +45,14 @@ export class ReplayBudget implements WorkBudget {
   }
 }
 
+/** From now on, each command counts its work if its state has a budget. */
+export function useBudgets(): void {
+  setBudgetLookUp(() => currentHost().processes.innerCommand()?.workBudget);
+}
+
 /** A budget for the commands that have it in their state. */
 export function newWorkBudget(wallClock: () => number, maxUnits?: number): ReplayBudget {
-  setBudgetLookUp(() => currentHost().processes.innerCommand()?.workBudget);
+  useBudgets();
   return new ReplayBudget(wallClock, maxUnits);
 }
 

@@ -2,6 +2,7 @@ import { type Context, calledContext, placeInScript } from './context';
 import { FatalError, Leave } from './errors';
 import { type Call, type ShellFunction, showCalls } from './shellState';
 import { runTrap } from './subshell';
+import { calledWatch } from './watching';
 
 /** The traps that a function gets from its caller only with an option. */
 const optionsByTrap = { ERR: 'errtrace', RETURN: 'functrace' } as const;
@@ -15,7 +16,7 @@ export async function runCall(
 ): Promise<number> {
   const { state } = caller;
   const { parameters, calls, line } = state;
-  const context = calledContext(caller, call.name);
+  const context = { ...calledContext(caller, call.name), watch: calledWatch(caller.watch) };
   if (args) state.parameters = args;
   showCalls(state, [{ ...call, line }, ...calls]);
   try {

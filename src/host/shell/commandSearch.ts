@@ -26,6 +26,7 @@ import { bytesOf } from './rawBytes';
 import { hasFolder, hostPath, searchFolders, shellPath } from './shellPaths';
 import { textPrograms } from './text/programs';
 import { runToolInShell, toolNamed } from './toolCommand';
+import { noteCommandError, noteObstacle } from './watching';
 
 const builtins: ReadonlyMap<string, Command> = new Map(
   Object.entries({
@@ -70,14 +71,14 @@ export async function runWords(context: Context, [name = '', ...args]: readonly 
   const builtin = builtins.get(ownName) ?? (extra ? undefined : missingBuiltins.get(name));
   const tool = toolNamed(context, name);
   if (tool !== undefined) return runToolInShell(context, tool, outsideArguments(context, name, args));
-  const command = extra ?? builtin ?? programs.get(ownName);
+  const command = extra ?? builtin ?? programs.get(ownName) ?? processProgram(context, ownName);
   try {
     if (command) return await command(context, args);
     const program = computerProgram(context, name);
     if (program) return await program(context, outsideArguments(context, name, args));
     const script = findScript(context.state, name);
     if (script === undefined) context.state.system.noteRefusal?.({ kind: 'program', name });
-    if (script === undefined) noteMissing(context, name);
+    if (script === undefined) noteObstacle(context, { kind: 'program', name });
     if (script === undefined && !hasFolder(context.state.system, name)) {
       // A script takes the failure of such a program for the end of a server, so that must be true by then.
       const { stoppingMs } = serverProbes.includes(name) ? clockOf(context) : {};
@@ -90,19 +91,11 @@ export async function runWords(context: Context, [name = '', ...args]: readonly 
     const isBrokenPipe = error instanceof Signalled && error.exitCode === brokenPipeExitCode;
     if (isBrokenPipe && !builtin && context.loopDepth === 0 && !context.isInFunction) return brokenPipeExitCode;
     if (!(error instanceof CommandError)) throw error;
-    if (!builtin && limitOfThisShell.test(error.message)) noteMissing(context, `${name} ${args[0] ?? ''}`.trim());
+    noteCommandError(context, ownName, error);
     if (command && !builtin) printError(context, `${ownName}: ${error.message}\n`);
     else complain(context, builtin ? `${ownName}: ${error.message}` : error.message);
     return error.exitCode;
   }
-}
-
-/** How the shell's programs refuse what the computer's programs may have. */
-const limitOfThisShell = /invalid option$|this shell/;
-
-/** A test goes on in a real bash, so it does not get a result from here. */
-function noteMissing({ session }: Context, what: string): void {
-  session.watcher?.noteMissing(what);
 }
 
 /** A program outside the shell knows no raw bytes, and cannot open the path that `>(...)` stands for. */
@@ -138,8 +131,17 @@ function usersScript({ state, session }: Context, name: string): string | undefi
   });
 }
 
-/** With these programs, scripts look for the process or the port of a server. */
-const serverProbes: readonly string[] = ['pgrep', 'pidof', 'ps', 'jps', 'nc', 'lsof', 'ss', 'netstat'];
+const processProgramNames: readonly string[] = ['nc', 'pgrep', 'ps'];
+
+/** A program that answers from the simulation. The computer's own comes first, if the shell starts such programs. */
+function processProgram(context: Context, name: string): Command | undefined {
+  if (!processProgramNames.includes(name) || !context.session.tools.servers || computerProgram(context, name))
+    return undefined;
+  return async (own, args) => (await import('./commands/processPrograms')).processPrograms[name]!(own, args);
+}
+
+/** With these further programs, scripts look for the process or the port of a server. */
+const serverProbes: readonly string[] = ['pidof', 'jps', 'lsof', 'ss', 'netstat'];
 
 /** A folder with one of these files has the commands of Kafka or of kafka-lab. */
 const installationMarks: readonly string[] = ['kafka-run-class', 'kafka-run-class.sh', 'kafka-lab.cjs'];
@@ -147,9 +149,13 @@ const installationMarks: readonly string[] = ['kafka-run-class', 'kafka-run-clas
 /** The builtins that other systems also have as files. */
 const builtinsWithFile: readonly string[] = ['[', 'echo', 'false', 'kill', 'printf', 'pwd', 'test', 'true'];
 
-function withoutSystemFolder({ session }: Context, name: string): string {
+function withoutSystemFolder(context: Context, name: string): string {
   const bare = name.replace(/^(?:\/usr)?\/bin\//, '');
-  return builtins.has(bare) || programs.has(bare) || session.extraPrograms.has(bare) ? bare : name;
+  return builtins.has(bare) || isOwnProgram(context, bare) ? bare : name;
+}
+
+function isOwnProgram(context: Context, name: string): boolean {
+  return programs.has(name) || context.session.extraPrograms.has(name) || processProgram(context, name) !== undefined;
 }
 
 export function isBuiltin(name: string): boolean {
@@ -160,7 +166,7 @@ export function isBuiltin(name: string): boolean {
 export function pathOf(context: Context, name: string): string | undefined {
   const { state, session } = context;
   const ownName = withoutSystemFolder(context, name);
-  const isOwn = programs.has(ownName) || session.extraPrograms.has(ownName) || builtinsWithFile.includes(ownName);
+  const isOwn = isOwnProgram(context, ownName) || builtinsWithFile.includes(ownName);
   if (isOwn || toolNamed(context, name)) {
     const file = usersScript(context, name) ?? (isOwn ? undefined : findScript(state, name));
     return file ?? (hasFolder(state.system, name) ? name : `/usr/bin/${name}`);

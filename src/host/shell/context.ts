@@ -5,6 +5,7 @@ import type { ShellTools } from '../interfaces/shell';
 import type { Streams } from '../terminal/streams';
 import { type Channels, Collector, Pipe, type Source } from './channels';
 import { brokenPipeExitCode, CommandError, FatalError, Signalled } from './errors';
+import type { ScriptWatcher, Watch } from './scriptWatcher';
 import type { ShellState } from './shellState';
 import type { CommandNode, Statement } from './syntax';
 import type { Task } from './tasks';
@@ -36,33 +37,9 @@ export interface ComputerPrograms {
   start(path: string, args: readonly string[], place: Place, shared: readonly boolean[]): StartedProgram;
 }
 
-/** A tool that has failed in a script. */
-export interface FailedTool {
-  readonly name: string;
-  readonly argv: readonly string[];
-  /** Such as "crash.sh: line 4". */
-  readonly place: string;
-}
-
-/** Follows a script that runs as a test. */
-export interface ScriptWatcher {
-  /** A tool has failed where `set -e` would end the script. */
-  noteFailure(tool: FailedTool): void;
-  /** A tool waits for something that no part of the script can do. The shell ends the tool after this call. */
-  noteEndlessWait(place: string): void;
-  /** The script needs a program, an option or a part of bash that this shell lacks. It ends after this call. */
-  noteMissing(what: string): void;
-}
-
-/** The tools that have failed in the running pipeline. They are reported only if the pipeline fails too. */
-export interface Failures {
-  readonly tools: FailedTool[];
-  readonly report: ScriptWatcher['noteFailure'];
-}
-
 /** What all subshells of a session share. */
 export interface Session {
-  readonly tools: Pick<ShellTools, 'names' | 'run' | 'disks' | 'clock' | 'simulatesDocker'> & {
+  readonly tools: Pick<ShellTools, 'names' | 'run' | 'disks' | 'servers' | 'clock' | 'simulatesDocker'> & {
     /** The tool that a command calls, if the tools have a fixed place. Default: any folder and ending will do. */
     readonly find?: (command: string, place: Place) => string | undefined;
   };
@@ -77,7 +54,7 @@ export interface Session {
   /** The folders of the first PATH. The tools and the shell's programs stand in for their files. */
   readonly systemFolders: readonly string[];
   /** Ends the script, or the typed line, with all its subshells. No redirection hides the message, and no trap runs. */
-  stop(message: string): void;
+  stop(message?: string): void;
   isStopped: boolean;
   readonly watcher: ScriptWatcher | undefined;
 }
@@ -108,8 +85,8 @@ export interface Context {
   readonly scratchFiles: string[];
   /** The command is a condition, so `set -e` does not apply. */
   readonly isTested?: boolean;
-  /** Only in a script with a watcher, and not in a condition. */
-  readonly failures?: Failures | undefined;
+  /** Only in a script with a watcher. */
+  readonly watch?: Watch | undefined;
   readonly isInFunction?: boolean;
   readonly isSourced?: boolean;
   readonly loopDepth: number;
@@ -139,8 +116,10 @@ export function calledContext(context: Context, name: string): Context {
 }
 
 /** Writes to standard output, and waits if the pipe is full. @throws Signalled if the reader has gone */
-export async function print({ channels, task }: Context, content: string | Uint8Array): Promise<void> {
+export async function print(context: Context, content: string | Uint8Array): Promise<void> {
   if (content.length === 0) return;
+  const { channels, task } = context;
+  notePrinter(context);
   const sink = channels.get(1)?.sink;
   if (!sink) throw new CommandError('write error: Bad file descriptor');
   if (sink.isReaderGone) throw new Signalled(brokenPipeExitCode);
@@ -155,8 +134,14 @@ export async function printLines(context: Context, lines: readonly string[]): Pr
 }
 
 /** Writes to standard error. A failure, such as a full disk, is ignored: there is no place to report it. */
-export function printError({ channels }: Context, text: string): void {
-  if (text !== '') unlessFailed(() => channels.get(2)?.sink?.write(toBytes(text)));
+export function printError(context: Context, text: string): void {
+  notePrinter(context);
+  if (text !== '') unlessFailed(() => context.channels.get(2)?.sink?.write(toBytes(text)));
+}
+
+/** Call it before a command writes. Another job may have begun a statement since this command did. */
+export function notePrinter({ session, watch }: Context): void {
+  if (session.watcher) session.watcher.site = watch?.site;
 }
 
 /** How a message of the shell begins. */

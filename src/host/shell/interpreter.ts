@@ -16,12 +16,14 @@ import {
   type CommandNode,
   type CommandOf,
   type Compound,
+  literalOf,
   onlyCommandOf,
   type Pipeline,
   type Statement,
   type Word,
 } from './syntax';
 import { isVariableName } from './variables';
+import { asking, atSite } from './watching';
 
 /** Runs a syntax tree. */
 export const interpreter: Runner = { runStatements, runCommand, runWords, isBuiltin, pathOf };
@@ -31,8 +33,9 @@ async function runStatements(context: Context, statements: readonly Statement[])
   for (const statement of statements) {
     await context.task.takeBreak();
     if (context.state.options.has('noexec')) break;
-    if (statement.isJob) startJob(context, statement.source, (job) => runJob(job, statement));
-    exitCode = statement.isJob ? 0 : await runStatement(context, statement);
+    const run = (own: Context) => (statement.isJob ? runJob : runStatement)(own, statement);
+    if (statement.isJob) startJob(context, statement.source, (job) => atSite(job, statement, run));
+    exitCode = statement.isJob ? 0 : await atSite(context, statement, run);
     context.state.exitCode = exitCode;
   }
   return exitCode;
@@ -46,6 +49,9 @@ function runJob(job: Context, statement: Statement): Promise<number> {
 
 const tested = (context: Context): Context => ({ ...context, isTested: true });
 
+const runCondition = (context: Context, condition: readonly Statement[]): Promise<number> =>
+  asking(tested(context), 'condition', (own) => runStatements(own, condition));
+
 /** The commands whose own failure counts for `set -e`. The others fail only through the commands inside them. */
 const failingCommands: readonly string[] = ['Simple', 'Subshell', 'Arithmetic', 'Conditional'];
 
@@ -58,11 +64,11 @@ async function runStatement(context: Context, { pipelines, operators }: Statemen
     const isTested =
       context.isTested || (pipeline.isNegated && state.options.has('errexit')) || index < pipelines.length - 1;
     const hadErrorTrap = state.traps.has('ERR');
-    const failures =
-      isTested || pipeline.isNegated ? undefined : context.failures && { ...context.failures, tools: [] };
-    const watched = context.failures ? { ...context, failures } : context;
-    state.exitCode = await runPipeline(isTested ? tested(watched) : watched, pipeline);
-    if (failures && state.exitCode !== 0) failures.tools.forEach(failures.report);
+    const run = (own: Context) => runPipeline(isTested ? tested(own) : own, pipeline);
+    const isLast = index === pipelines.length - 1;
+    state.exitCode = await (isLast
+      ? run(context)
+      : asking(context, operators.includes('||', index) ? '||' : '&&', run));
     await handleSignals(context);
     const hasFailed = state.exitCode !== 0 && !isTested && !pipeline.isNegated;
     if (hasFailed && failsByItself(pipeline)) await reactToFailure(context, { hadErrorTrap });
@@ -80,17 +86,30 @@ async function reactToFailure(context: Context, { hadErrorTrap = true } = {}): P
 }
 
 async function runPipeline(context: Context, pipeline: Pipeline): Promise<number> {
+  if (!pipeline.isNegated) return runCommandsOf(context, pipeline);
+  return Number((await asking(context, '!', (own) => runCommandsOf(own, pipeline))) === 0);
+}
+
+function runCommandsOf(context: Context, pipeline: Pipeline): Promise<number> {
+  const last = pipeline.commands.at(-1)!;
+  if (pipeline.commands.length === 1 || !context.watch?.question) return runAndTime(context, context, pipeline);
+  const isGrep = last.type === 'Simple' && /^[ef]?grep$/.test(literalOf(last.words[0]) ?? '');
+  return asking(context, isGrep ? 'grep' : 'pipe', (writers) => runAndTime(context, writers, pipeline));
+}
+
+/** @param writers the context of all commands before the last one */
+async function runAndTime(context: Context, writers: Context, pipeline: Pipeline): Promise<number> {
   const { task } = context;
   const { variables, options } = context.state;
   const { commands } = pipeline;
   const startMs = performance.now();
   task.isInLoop = context.loopDepth > 0;
-  const exitCodes = commands.length > 1 ? await runPiped(context, pipeline) : [await runCommand(context, commands[0]!)];
+  const exitCodes =
+    commands.length > 1 ? await runPiped(context, writers, pipeline) : [await runCommand(context, commands[0]!)];
   if (task.lateSignal !== undefined) [task.signal, task.lateSignal] = [task.lateSignal, undefined];
   if (failsByItself(pipeline)) variables.setList('PIPESTATUS', exitCodes.map(String));
   if (pipeline.isTimed) printError(context, timeText(performance.now() - startMs, variables.get('TIMEFORMAT')));
-  const exitCode = exitCodes.findLast((each) => each !== 0 || !options.has('pipefail')) ?? 0;
-  return pipeline.isNegated ? Number(exitCode === 0) : exitCode;
+  return exitCodes.findLast((each) => each !== 0 || !options.has('pipefail')) ?? 0;
 }
 
 /** What `time` prints. The shell measures only the real time. */
@@ -104,14 +123,14 @@ function timeText(ms: number, format = '\nreal\t%3lR'): string {
 }
 
 /** Runs each command in its own task, and returns their exit codes. */
-async function runPiped(context: Context, { commands }: Pipeline): Promise<number[]> {
+async function runPiped(context: Context, writers: Context, { commands }: Pipeline): Promise<number[]> {
   const pipes = commands.slice(1).map(() => new Pipe());
   const inOwnShell = context.state.options.has('lastpipe') ? commands.at(-1) : undefined;
   const tasks = commands
     .filter((command) => command !== inOwnShell)
     .map((command, index) => {
       const [source, sink] = [pipes[index - 1], pipes[index]];
-      const subshell = subshellOf(context);
+      const subshell = subshellOf(sink ? writers : context);
       if (source) subshell.channels.set(0, { source });
       if (sink) subshell.channels.set(1, { sink });
       return context.task.startChild(async (task) => {
@@ -207,13 +226,13 @@ async function runCompound(context: Context, command: Compound & CommandNode): P
       return runToEnd(subshellOf(context, { loopDepth: 0 }), (subshell) => runStatements(subshell, command.body));
     case 'If':
       for (const { condition, body } of command.clauses) {
-        if ((await runStatements(tested(context), condition)) === 0) return runStatements(context, body);
+        if ((await runCondition(context, condition)) === 0) return runStatements(context, body);
       }
       return runStatements(context, command.elseBody);
     case 'While':
     case 'Until':
       return runLoop(context, command.body, async (loop) => {
-        const hasSucceeded = (await runStatements(tested(loop), command.condition)) === 0;
+        const hasSucceeded = (await runCondition(loop, command.condition)) === 0;
         return hasSucceeded === (command.type === 'While');
       });
     case 'For':

@@ -146,7 +146,7 @@ function signalJob({ task }: Job, signal: string, { sparesTool }: { sparesTool: 
   else task.kill(exitCodeOfSignal(signal));
 }
 
-const kill: Command = (context, args) => {
+const kill: Command = async (context, args) => {
   const { state } = context;
   const names = [...args];
   let signal = 'TERM';
@@ -160,6 +160,9 @@ const kill: Command = (context, args) => {
       continue;
     }
     const job = jobNamed(state, name);
+    const mayBeServer = !job && context.session.tools.servers && /^\d+$/.test(name);
+    if (mayBeServer && (await (await import('./commands/processPrograms')).signalServer(context, name, signal)))
+      continue;
     if (!job || hasEnded(job.task)) {
       throw new CommandError(name.startsWith('%') ? `${name}: no such job` : `(${name}) - No such process`);
     }
@@ -170,7 +173,7 @@ const kill: Command = (context, args) => {
   return 0;
 };
 
-/** The builtins for jobs. They reach only the jobs of this shell, never a process of the computer. */
+/** The builtins for jobs. They reach only this shell's jobs and the simulated servers, never a real process. */
 export const jobBuiltins: Readonly<Record<string, Command>> = {
   fg,
   kill,

@@ -36,6 +36,7 @@ export class PortableLabShell implements LabShell {
     private readonly answerCall: (call: ToolCall) => Promise<ToolResult>,
     private readonly timeoutMs = defaultTimeoutMs,
     clock?: ShellTools['clock'],
+    servers?: ShellTools['servers'],
   ) {
     const isSimulatedComputer = system.fileFacts !== undefined;
     const work = isSimulatedComputer ? system.user.homeFolder : system.paths.join(folder, 'work');
@@ -45,7 +46,12 @@ export class PortableLabShell implements LabShell {
       system,
       folder: work,
       environment: { ...inherited, HOME: work, TZ: 'UTC', LC_ALL: 'C.UTF-8' },
-      tools: { names: [...tools.keys()], run: (call, streams) => this.answer(call, streams), ...(clock && { clock }) },
+      tools: {
+        names: [...tools.keys()],
+        run: (call, streams) => this.answer(call, streams),
+        ...(clock && { clock }),
+        ...(servers && { servers }),
+      },
       simulatesTime: clock !== undefined,
       isInteractive: false,
     });

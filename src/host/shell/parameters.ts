@@ -73,6 +73,8 @@ export async function expandParameter(
   }
   const countsElements = prefix === '#' && parameter.subscript !== undefined;
   const isUnbound = countsElements ? !state.variables.find(name)?.isAssigned : value.values.length === 0 && !value.list;
+  // In a function, a missing argument is not one of the script.
+  if (isUnbound && (isVariableName(name) || !context.isInFunction)) context.session.watcher?.noteUnset(name);
   if (isUnbound && state.options.has('nounset')) {
     const message = `${isVariableName(name) ? '' : '$'}${shownName}: unbound variable`;
     throw countsElements ? new LineError(message) : new FatalError(message);

@@ -3,6 +3,7 @@ import { ArithmeticError, LineError, WrongSyntax } from './errors';
 import { readLine, readStatements } from './parser/commands';
 import { Scanner } from './parser/scanner';
 import type { Statements } from './syntax';
+import { noteWrongSyntax } from './watching';
 
 /** A scanner for a text that belongs to the running line, unless it has its own `firstLine`. */
 export function scannerOf(context: Context, text: string, firstLine = context.state.line): Scanner {
@@ -35,6 +36,7 @@ export async function runText(context: Context, text: string, firstLine = 1): Pr
     } catch (error) {
       if (error instanceof WrongSyntax) {
         complain(context, error.message, error.line);
+        noteWrongSyntax(context, error);
         return error.exitCode;
       }
       if (!(error instanceof LineError) || state.subshellDepth > 0 || state.options.has('posix')) throw error;

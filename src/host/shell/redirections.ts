@@ -8,13 +8,16 @@ import {
   sourceOf,
 } from './channels';
 import { type Context, complain } from './context';
-import { CommandError, LineError, onFile, Unsupported } from './errors';
+import { CommandError, LineError, MissingInput, onFile, Unsupported } from './errors';
 import { expandHereText, expandText, expandWords } from './expansion';
 import { randomOf } from './random';
 import { bytesOf } from './rawBytes';
 import { hostPath } from './shellPaths';
 import type { CommandNode, Redirection } from './syntax';
 import { VisibleFiles } from './visibleFiles';
+import { noteObstacle } from './watching';
+
+class FileIsProtected extends CommandError {}
 
 /** Runs an action with a command's redirections. If one fails, it prints the reason and returns undefined. */
 export async function withRedirections(
@@ -30,6 +33,10 @@ export async function withRedirections(
     for (const redirection of command.redirections) temporary.push(...(await redirect(context, redirection)));
   } catch (error) {
     if (!(error instanceof CommandError || error instanceof LineError)) throw error;
+    const missingFile = error instanceof CommandError ? error.missingFile : undefined;
+    // With noclobber, a refused redirection is the answer to a question, as for a lock file.
+    if (!(error instanceof FileIsProtected))
+      noteObstacle(context, { kind: 'mistake', message: error.message, missingFile });
     complain(context, error.message);
     return undefined;
   }
@@ -92,7 +99,7 @@ function openChannel(context: Context, operator: string, target: string): Channe
   if (operator.startsWith('<')) return openToRead(context, target);
   const isProtected = (operator === '>' || operator === '&>') && state.options.has('noclobber');
   if (isProtected && !deviceOf({ channels, state }, target) && state.system.files.exists(hostPath(state, target))) {
-    throw new CommandError(`${target}: cannot overwrite existing file`);
+    throw new FileIsProtected(`${target}: cannot overwrite existing file`);
   }
   return openToWrite(context, target, { append: operator.endsWith('>>') });
 }
@@ -121,7 +128,7 @@ export function deviceOf({ channels, state }: Pick<Context, 'channels' | 'state'
 export function openToRead(context: Context, name: string): Channel {
   const { channels, state } = context;
   const readFile = () => new VisibleFiles(context).read(hostPath(state, name));
-  return deviceOf({ channels, state }, name) ?? { source: sourceOf(onFile(name, readFile)) };
+  return deviceOf({ channels, state }, name) ?? { source: sourceOf(onFile(name, readFile, MissingInput)) };
 }
 
 /** @throws CommandError */

@@ -4,13 +4,15 @@ import { currentCommand } from '../process/commandState';
 import { signalExitCodes } from '../process/exitCodes';
 import type { Streams } from '../terminal/streams';
 import { type Channels, OwnInput, OwnOutput } from './channels';
+import { sleepFor } from './clock';
 import { ownCommandNames } from './commandSearch';
-import type { Context, ScriptWatcher, Session, StartProcess } from './context';
+import type { Context, Session, StartProcess } from './context';
 import { Leave, usageExitCode } from './errors';
 import { interpreter } from './interpreter';
 import { exitCodeOfSignal, reportEndedJobs } from './jobs';
 import { runText } from './parse';
 import { repeatableFiles } from './repeatableFiles';
+import type { ScriptWatcher } from './scriptWatcher';
 import { hostPath, searchFolders, shellPath } from './shellPaths';
 import { beginScript, newState, type SessionSystem, type ShellState } from './shellState';
 import { ShellTime } from './shellTime';
@@ -137,13 +139,39 @@ export class ShellSession {
     });
   }
 
-  /** Runs a whole script. Its jobs cannot outlive this process, so it also waits for them. */
-  async runScript(name: string, text: string, streams: Streams): Promise<number> {
+  /**
+   * Runs a whole script. Its jobs cannot outlive this process, so it also waits for them.
+   * @param setUp runs first, in the same shell. The script runs only if it returns 0
+   */
+  async runScript(
+    name: string,
+    text: string,
+    streams: Streams,
+    setUp?: (context: Context) => Promise<number>,
+  ): Promise<number> {
     const { sleep } = currentCommand();
     beginScript(this.state, name);
-    const exitCode = await this.runInTask(streams, sleep, (context) => runToEnd(context, () => runText(context, text)));
-    await (this.options.watcher ? this.killJobs() : this.scheduler.runRest(sleep));
+    const { watcher } = this.options;
+    const run = async (context: Context) => {
+      const work = async () => (await setUp?.(context)) || runText(context, text);
+      const exitCode = await work().catch((error: unknown) => exitCodeAfter(context, error));
+      watcher?.noteEnd(exitCode, context.watch!.last.failure?.site);
+      return exitCode;
+    };
+    const exitCode = await this.runInTask(streams, sleep, (context) => runToEnd(context, run));
+    await (watcher ? this.endLeftJobs(watcher, streams, sleep) : this.scheduler.runRest(sleep));
     return this.refusal ? usageExitCode : exitCode;
+  }
+
+  /** A job of the last line has not begun yet, and its failure must count too. */
+  private async endLeftJobs(watcher: ScriptWatcher, streams: Streams, sleep: Sleep): Promise<void> {
+    if (this.hasJobs) {
+      watcher.noteLeftJobs();
+      const letJobsWork = (context: Context) => sleepFor(context, 0).catch(() => undefined);
+      await this.runInTask(streams, sleep, (context) => letJobsWork(context).then(() => 0));
+    }
+    for (const { task, text } of this.state.jobs) if (this.jobTasks.has(task)) watcher.noteKilledJob(text);
+    await this.killJobs();
   }
 
   /** Tells the jobs to end. */
@@ -183,13 +211,13 @@ export class ShellSession {
     if (isFirstLine && this.time.isSimulated) state.startMs = this.time.elapsedMs(state);
     const { tools, startProcess, programs, extraPrograms = new Map(), watcher } = this.options;
     const caller = currentCommand();
-    const stopScript = (message: string) => {
+    const stopScript = (message?: string) => {
       if (session.isStopped) return;
       session.isStopped = true;
       this.refusal = message;
       // The shell of a container also ends the script that has called docker.
-      if (state.isInteractive && caller.stopScript) caller.stopScript(message);
-      else input.streams.output.write(2, `${message}\n`);
+      if (message && state.isInteractive && caller.stopScript) caller.stopScript(message);
+      else if (message) input.streams.output.write(2, `${message}\n`);
       input.streams.output.flush();
       main.kill(signalExitCodes.SIGTERM);
       if (!state.isInteractive) this.close();
@@ -202,15 +230,9 @@ export class ShellSession {
       jobTasks,
       systemFolders,
       own: input,
-      stop: (message) => stopScript(state.isInteractive ? message : message + realBashAdvice),
+      stop: (message) => stopScript(state.isInteractive || !message ? message : message + realBashAdvice),
       isStopped: false,
-      watcher: watcher && {
-        ...watcher,
-        noteMissing: (what) => {
-          watcher.noteMissing(what);
-          stopScript(what);
-        },
-      },
+      watcher,
     };
     const shared = {
       state,
@@ -218,7 +240,7 @@ export class ShellSession {
       session,
       process: state.isInteractive ? caller : { ...caller, stopScript },
       runner: interpreter,
-      failures: watcher && { tools: [], report: watcher.noteFailure },
+      watch: watcher && { last: {} },
     };
     const main = scheduler.start((task) => action({ ...shared, task, scratchFiles: [], loopDepth: 0, callDepth: 0 }));
     return scheduler.runUntilEnd(main, sleep);

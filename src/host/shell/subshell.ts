@@ -1,10 +1,11 @@
 import { type Sink, writesTo } from './channels';
 import { type Context, errorText, printError } from './context';
-import { CommandError, FatalError, Leave, LoopJump, Signalled, Unsupported } from './errors';
+import { CommandError, FatalError, Leave, LoopJump, Signalled, Unsupported, WrongSyntax } from './errors';
 import { runText } from './parse';
 import { copyState, type OutputReader, type ShellState } from './shellState';
 import { exitCodeFor, signalNames } from './signals';
 import type { Task } from './tasks';
+import { noteObstacle, noteWrongSyntax } from './watching';
 
 const shellsByTask = new WeakMap<Task, readonly ShellState[]>();
 
@@ -86,7 +87,8 @@ export async function handleSignals(context: Context): Promise<void> {
 export function exitCodeAfter(context: Context, error: unknown): number {
   if (error instanceof Leave || error instanceof Signalled) return error.exitCode;
   if (error instanceof LoopJump) return 0;
-  if (error instanceof Unsupported) context.session.watcher?.noteMissing(error.feature);
+  if (error instanceof WrongSyntax) noteWrongSyntax(context, error);
+  if (error instanceof Unsupported) noteObstacle(context, { kind: 'limit', message: error.message });
   if (error instanceof Unsupported) context.session.stop(errorText(context, error));
   else printError(context, `${errorText(context, error)}\n`);
   return error instanceof FatalError || error instanceof CommandError ? error.exitCode : 1;

@@ -10,11 +10,7 @@ import { literal, onlyCommandOf, type Statements } from './syntax';
 export async function substituteCommand(context: Context, readBody: () => Statements): Promise<string> {
   const { state } = context;
   const sink = new Collector();
-  const { failures } = context;
-  // A failure in here counts only if the command around it fails.
-  const subshell = subshellOf(context, {
-    failures: failures && { tools: [], report: (tool) => failures.tools.push(tool) },
-  });
+  const subshell = subshellOf(context);
   if (!state.options.has('inherit_errexit')) subshell.state.options.delete('errexit');
   state.exitCode = await runInto(sink, subshell, readBody);
   state.substitutionExitCode = state.exitCode;

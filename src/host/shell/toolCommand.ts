@@ -1,17 +1,19 @@
+import type { CommandOutcome, OutcomeListener } from '../../base/text/commandOutcome';
 import type { CommandState } from '../interfaces/processes';
 import type { StubCall } from '../interfaces/shell';
 import { runWithState } from '../process/commandState';
 import { dockerNames } from '../process/dockerNames';
 import { Output } from '../terminal/output';
 import { InputInterrupted, type Streams } from '../terminal/streams';
-import { type Channels, Collector, isOwnOutput, isTerminal, nullChannel, OwnInput, Pipe } from './channels';
+import { Collector, isOwnOutput, isTerminal, nullChannel, OwnInput, Pipe } from './channels';
 import { expireLimit, limitOfTool } from './clock';
-import { type Context, placeInScript, readAll } from './context';
+import { type Context, notePrinter, readAll } from './context';
 import { brokenPipeExitCode } from './errors';
 import { scratchFile } from './scratchFiles';
 import { shellPath, toolArgument } from './shellPaths';
 import { letJobsWork, waitsOfTool } from './toolWaits';
 import { VisibleFiles } from './visibleFiles';
+import { noteOutcome } from './watching';
 
 /** The tool that a command calls, also with a folder and with .sh, .bat or .cmd; undefined if it calls none. */
 export function toolNamed(context: Context, command: string): string | undefined {
@@ -49,12 +51,14 @@ export async function runToolInShell(context: Context, name: string, args: reado
   // The shell of a container runs inside the limit of `docker exec`.
   const outerLimit = context.process.timeLimit;
   const isTyped = context.state.scriptName === undefined && !context.state.isJob && task.limits.length === 0;
+  const outcomes: CommandOutcome[] = [];
   const command: CommandState = {
     ...context.process,
     ...place,
     ...waitsOfTool(context, limit ? task.sleep : sleepOf(context, [name, ...args])),
     timeLimit: limit ?? outerLimit,
     forgetInterrupt,
+    ...(context.watch && !context.isSleep && { outcomeListener: listenerFor(context, outcomes) }),
     caller: () => (isTyped ? 'person' : 'script'),
   };
   const streams = streamsOf(context);
@@ -65,8 +69,8 @@ export async function runToolInShell(context: Context, name: string, args: reado
   task.scheduler.timers.noteProgress();
   try {
     const exitCode = await runWithState(command, () => session.tools.run(call, streams));
-    if (exitCode !== 0)
-      context.failures?.tools.push({ name, argv, place: placeInScript(context.state, context.state.line) });
+    streams.output.flush();
+    for (const outcome of outcomes) noteOutcome(context, outcome);
     return exitCode;
   } finally {
     task.isInTool = false;
@@ -78,6 +82,16 @@ export async function runToolInShell(context: Context, name: string, args: reado
     if (outerLimit?.isReached) task.kill(outerLimit.deadline.signal);
     await letJobsWork(context, 'ending');
   }
+}
+
+/** With `docker exec`, one call has several outcomes. */
+function listenerFor({ session, watch }: Context, outcomes: CommandOutcome[]): OutcomeListener {
+  const watcher = session.watcher!;
+  return {
+    language: watcher.language,
+    note: (outcome) => outcome.exitCode !== undefined && outcomes.push(outcome),
+    wantsHint: (words) => watcher.wantsHint(words, watch?.question !== undefined),
+  };
 }
 
 /** A tool may replace the cluster or set its clock back, and the time that has passed until then must still count. */
@@ -122,7 +136,7 @@ function streamsOf(context: Context): Streams {
       if (typeof chunk !== 'string') context.task.scheduler.timers.noteProgress();
       return chunk;
     },
-    output: isAlone ? inherited.output : outputTo(channels),
+    output: isAlone && !session.watcher ? inherited.output : outputTo(context),
     isTerminal: (stream) => isTerminal(channels.get(stream)),
   };
 }
@@ -145,9 +159,10 @@ function wholeInputOf(context: Context): Pick<Streams, 'waitForInput' | 'readInp
   };
 }
 
-function outputTo(channels: Channels): Output {
+function outputTo(context: Context): Output {
   return new Output((stream, bytes) => {
-    const sink = channels.get(stream)?.sink;
+    notePrinter(context);
+    const sink = context.channels.get(stream)?.sink;
     if (!sink) throw new Error('Bad file descriptor');
     if (sink.isReaderGone) throw Object.assign(new Error('Broken pipe'), { code: 'EPIPE' });
     sink.write(new Uint8Array(bytes));

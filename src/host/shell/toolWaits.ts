@@ -3,8 +3,9 @@ import type { CommandState, ScriptTurns, ScriptWaits } from '../interfaces/proce
 import { currentCommand } from '../process/commandState';
 import { interruptedExitCode } from '../process/exitCodes';
 import { clockOf, noteRealTime, rankOfSleep } from './clock';
-import { type Context, placeInScript } from './context';
+import type { Context } from './context';
 import type { Sleep } from './tasks';
+import { noteObstacle } from './watching';
 
 const forever = Number.POSITIVE_INFINITY;
 
@@ -57,8 +58,8 @@ function scriptTurns({ state, task }: Context): ScriptTurns {
 }
 
 /** A tool that waits for other commands ends as after Ctrl-C if nothing can wake it. */
-function untilOthersWork({ task, session, state }: Context, sleep: Sleep): Sleep {
-  const { timers } = task.scheduler;
+function untilOthersWork(context: Context, sleep: Sleep): Sleep {
+  const { timers } = context.task.scheduler;
   let isAbandoned = false;
   return async (ms, shouldWake) => {
     if (isAbandoned) return interruptedExitCode;
@@ -69,7 +70,7 @@ function untilOthersWork({ task, session, state }: Context, sleep: Sleep): Sleep
       signal = await sleep(forever, () => timer.isOver || round !== timers.round || (shouldWake?.() ?? false));
     });
     isAbandoned = isOver;
-    if (isAbandoned && signal === undefined) session.watcher?.noteEndlessWait(placeInScript(state, state.line));
+    if (isAbandoned && signal === undefined) noteObstacle(context, { kind: 'endless-wait' });
     return signal ?? (isAbandoned ? interruptedExitCode : undefined);
   };
 }

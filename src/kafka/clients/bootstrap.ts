@@ -26,6 +26,11 @@ export const networkClientLogger = 'org.apache.kafka.clients.NetworkClient';
 /** org.apache.kafka.common.utils.Utils.HOST_PORT_PATTERN. */
 const hostAndPort = /^(?:[0-9a-zA-Z\-%._]*:\/\/)?\[?([0-9a-zA-Z\-%._:]*)\]?:([0-9]+)$/;
 
+function addressIn(url: string): Address | undefined {
+  const match = hostAndPort.exec(url);
+  return match ? { host: match[1]!, port: Number(match[2]) } : undefined;
+}
+
 /**
  * Parses a bootstrap list (ClientUtils.parseAndValidateAddresses) into addresses that resolve and those that do not.
  * Returns a ConfigException for the first malformed address. Addresses after it are not looked up.
@@ -38,16 +43,14 @@ function parseBootstrap(
   const unresolved: string[] = [];
   for (const url of urls) {
     if (url === '') continue;
-    const match = hostAndPort.exec(url);
-    const port = Number(match?.[2]);
-    if (!match || port > 65535)
+    const address = addressIn(url);
+    if (!address || address.port > 65535)
       return {
         addresses,
         unresolved,
-        error: configException(`Invalid ${match ? 'port' : 'url'} in bootstrap.servers: ${url}`),
+        error: configException(`Invalid ${address ? 'port' : 'url'} in bootstrap.servers: ${url}`),
       };
-    if (match[1] === 'localhost' || network.lookUp({ host: match[1]!, port }).ip !== undefined)
-      addresses.push({ host: match[1]!, port });
+    if (address.host === 'localhost' || network.lookUp(address).ip !== undefined) addresses.push(address);
     else unresolved.push(url);
   }
   return { addresses, unresolved };
@@ -77,6 +80,7 @@ export function resolveBootstrap(
   setting = 'bootstrap.servers',
 ): Result<readonly Address[], JavaException> {
   const urls = validatedList(environment, setting, parseSetting.list(list));
+  environment.noteServers?.(urls.ok ? urls.value.map(addressIn).filter((address) => address !== undefined) : []);
   if (!urls.ok) return urls;
   const parsed = parseBootstrap(environment.network, urls.value);
   for (const url of parsed.unresolved) {

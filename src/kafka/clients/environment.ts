@@ -22,6 +22,8 @@ export interface ClientEnvironment {
   readonly noteError?: (message: string) => void;
   /** Receives the settings of each client that is about to connect. A client of ZooKeeper has none. */
   readonly noteClient?: ((client: StartedClient | 'zookeeper-client') => void) | undefined;
+  /** Receives the servers that the user has named for a client, also those whose names do not resolve. */
+  readonly noteServers?: ((servers: readonly Address[]) => void) | undefined;
   /** Receives the offsets of a consumer without auto-commit, when it has read all records and when it ends. */
   readonly noteRead?: ((offsets: readonly PartitionOffset[], hasEnded: boolean) => void) | undefined;
   readonly noteSetback?: ((setback: Setback) => void) | undefined;

@@ -139,6 +139,9 @@ export function zooKeeperAnswers(
 ): boolean {
   const answers = addresses.some((address) => zooKeeper.answersAt(address));
   if (answers) environment.noteClient?.('zookeeper-client');
-  else environment.noteSetback?.({ kind: 'zookeeper-server' });
+  else {
+    environment.noteServers?.(addresses);
+    environment.noteSetback?.({ kind: 'zookeeper-server' });
+  }
   return answers;
 }

@@ -71,6 +71,7 @@ export class CommandLine<N extends string> extends OptionsReader {
   }
 
   override failWith(thrown: JavaException<string>): never {
+    if (thrown.exception === 'java.lang.ClassNotFoundException') this.reading.lacksClass = true;
     if (this.exceptionsShowUsage && !this.hasEndedOptionChecks) this.exitWithUsage(thrown.message);
     return super.failWith(thrown);
   }
@@ -89,6 +90,12 @@ export class CommandLine<N extends string> extends OptionsReader {
     this.lines.push(...usageLines(message, this.options));
     const wantsHelp = this.argv.length === 0 || this.optionSet.has('help');
     this.exit(1, wantsHelp ? undefined : message);
+  }
+
+  /** Like `exitWithUsage`, with the exception for a class that cannot be loaded. */
+  exitWithoutClass({ message }: JavaException<string>): never {
+    this.reading.lacksClass = true;
+    this.exitWithUsage(message);
   }
 
   /**

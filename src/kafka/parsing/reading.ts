@@ -25,6 +25,8 @@ export interface Reading {
   readonly strayAt: number[];
   /** The index of the option that the parser does not know. */
   unknownAt?: number;
+  /** An option names a Java class that cannot be loaded. */
+  lacksClass?: true;
   /** The name of the option that lacks its value. */
   withoutValue?: string;
   /** Two given options that exclude each other. */

@@ -32,9 +32,13 @@ export function logStackTrace(context: ToolOutput & ToolCluster, thrown: JavaExc
   printLog(context, 'ERROR', `${stackTraceText(thrown)}\n`, logger);
 }
 
-/** Prints an error as the tools for consumer, share and streams groups do (ConsumerGroupCommand.printError). */
-export function printError(context: ToolOutput, message: string, thrown?: JavaException): void {
+/**
+ * Prints an error as the tools for consumer, share and streams groups do (ConsumerGroupCommand.printError).
+ * @param error the exception, whose stack trace follows, or else a name for `noteUndone`
+ */
+export function printError(context: ToolOutput, message: string, error: JavaException | string): void {
   context.noteErrorMessage?.(message);
+  context.noteUndone?.(error, message);
   context.out(`\nError: ${message}`);
-  if (thrown) context.err(stackTraceText(thrown));
+  if (typeof error !== 'string') context.err(stackTraceText(error));
 }

@@ -53,6 +53,7 @@ export async function runCommand<O>(
     if (error instanceof CallFailed) return fail(context, error.thrown, 'command', options);
     if (!(error instanceof ToolExit)) throw error;
     context.noteErrorMessage?.(error.message);
+    context.noteUndone?.('Refused', error.message);
     print(context, error.lines);
     return 1;
   }

@@ -19,7 +19,7 @@ export interface ToolCall {
   readFile(path: string, encoding?: 'utf8' | 'latin1'): string | undefined;
 }
 
-/** A tool's standard output and standard error. Hints and labs also learn here how the tool has failed. */
+/** A tool's standard output and standard error. Hints, labs and tests also learn here how the tool has failed. */
 export interface ToolOutput {
   /** Prints a line to standard output. The order between standard output and standard error is kept. */
   out(line: string): void;
@@ -38,6 +38,14 @@ export interface ToolOutput {
   readonly columns: number | undefined;
   /** Gets the exception that ends the tool's command. */
   readonly noteFailure?: (thrown: JavaException) => void;
+  /**
+   * Gets each other part of the tool's job that stays undone, whatever the exit code will be. It fails a test.
+   * @param error the exception, or a name for this kind of error that golden files will list
+   * @param message default: that of the exception
+   */
+  readonly noteUndone?: (error: JavaException | string, message?: string) => void;
+  /** Gets the message for a tool or a class that this release lacks, and a question for the releases that have it. */
+  readonly noteMissing?: (message: string, isIn: (profile: Profile) => boolean) => void;
   /** Gets the result of the tool's parser, before the command runs. */
   readonly noteParsed?: ((parsed: ParseOutcome<unknown>) => void) | undefined;
   /** Gets an error that the tool prints without an exception and without its logger. */

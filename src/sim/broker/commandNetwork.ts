@@ -11,8 +11,8 @@ import type {
   SendOptions,
 } from '../../base/protocol/network';
 import type { Waiting } from '../../base/waiting';
-import { withoutWait } from '../../base/waiting';
-import { spendWork, workUnitsPer } from '../../base/workBudget';
+import { optionalWait, withoutWait } from '../../base/waiting';
+import { currentBudget, spendWork, workUnitsPer } from '../../base/workBudget';
 import { awaitedTimer } from '../coordinators/awaitedTimer';
 import { handOverTo } from '../coordinators/consumerGroupRequests';
 import { fetchNewestWrites } from '../log/fastLoads';
@@ -258,6 +258,8 @@ export class CommandNetwork implements Network, ClientClock {
     extract: (response: Response<A>) => T,
   ): Waiting<SentRequest<T>> {
     spendWork(workUnitsPer.request);
+    const takeBreak = currentBudget()?.dueBreak?.();
+    if (takeBreak) yield* optionalWait(takeBreak);
     this.trackMember(apiKey, request);
     const response = undefined as Response<A> | undefined;
     const exchange = { kind: 'exchange', nodeId: connection.nodeId, apiKey, request, timeoutMs, response };

@@ -1,6 +1,8 @@
 import { printEnvelope } from '../../../base/text/envelope';
+import { translatorFor } from '../../../base/text/language';
 import { loadPaint } from '../../../base/text/paint';
-import { type CliContext, CliRefusal, CliUsageError } from '../command/context';
+import { currentCommand } from '../../../host/process/commandState';
+import { type CliContext, CliRefusal, CliUsageError, ConditionIsFalse } from '../command/context';
 import { warnOfLoss } from '../command/hints/lossWarning';
 import { forLearner } from '../command/hints/promptWords';
 import { userTranslator } from '../command/language';
@@ -16,17 +18,31 @@ export function parseChecks(texts: readonly string[]): readonly Check[] {
   });
 }
 
+export interface AssertOptions extends FormatOption {
+  readonly condition?: boolean;
+}
+
 /** `kafka-lab assert` */
 export async function assertChecks(
   context: CliContext,
   texts: readonly string[],
-  options: FormatOption,
+  options: AssertOptions,
 ): Promise<void> {
   const translate = forLearner(context, userTranslator(context));
   const checks = parseChecks(texts);
   const session = context.open();
   const verdicts = session.read((view) => checks.map((check) => evaluateCheck(view, check)));
   const failed = verdicts.filter(({ passed }) => !passed);
+  if (options.condition) {
+    if (failed.length > 0) throw new ConditionIsFalse();
+    return;
+  }
+  const { outcome } = currentCommand();
+  if (outcome && failed.length > 0) {
+    const inLanguage = translatorFor(outcome.listener.language);
+    const message = failed.map((verdict) => checkResultText(verdict, inLanguage)).join('\n');
+    outcome.note({ severity: 'failed-assert', kind: 'FailedAssert', message });
+  }
   if (options.format === 'json') printEnvelope(context.print, 'assert', verdicts.map(checkResultJson));
   else {
     const paint = await loadPaint(context.colour);

@@ -101,3 +101,6 @@ export class CliExit extends Error {
 
 /** A check has failed, such as one of `lab check`. The command has already printed the result. The exit code is 1. */
 export class CheckFailed extends Error {}
+
+/** The answer of `assert --condition` is no. The exit code is 1, but the command has done its job. */
+export class ConditionIsFalse extends Error {}

@@ -7,6 +7,7 @@ import type { Completer } from '../../../host/interfaces/terminal';
 import { posixPaths } from '../../../host/memory/posixPaths';
 import { currentCommand, runWithState } from '../../../host/process/commandState';
 import { cannotExecuteExitCode, interruptedExitCode, notFoundExitCode } from '../../../host/process/exitCodes';
+import { noteCannotRun } from '../../../host/process/outcome';
 import { CommandError } from '../../../host/shell/errors';
 import { needsMoreInput } from '../../../host/shell/needsMoreInput';
 import { ShellSession } from '../../../host/shell/shellSession';
@@ -113,7 +114,9 @@ export class ContainerShell {
   }
 
   private failToStart(reason: string, exitCode: number, advice = ''): number {
-    this.context.err(`OCI runtime exec failed: ${reason}${advice}`);
+    const message = `OCI runtime exec failed: ${reason}${advice}`;
+    noteCannotRun(message);
+    this.context.err(message);
     return exitCode;
   }
 
@@ -162,6 +165,7 @@ export class ContainerShell {
       name === 'kafka-run-class' ? argv.find((word) => word === 'kafka.Kafka') : /.*-server-.*/.exec(name)?.[0];
     if (server !== undefined) {
       const refusal = ['In a container, {0} is not simulated. Use docker stop and docker start', server] as const;
+      noteCannotRun(refusal);
       streams.output.printMessage(this.localized(refusal));
       return 1;
     }

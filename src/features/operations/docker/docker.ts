@@ -1,10 +1,12 @@
 import { UnknownEncoding } from '../../../base/text/unknownEncoding';
 import { notFoundExitCode } from '../../../host/process/exitCodes';
+import { noteCannotRun, noteError } from '../../../host/process/outcome';
 import { projectOf } from '../../../sim/model/containers';
 import { RefusedOperation } from '../../../sim/operations/operation';
 import { CliRefusal } from '../../common/command/context';
 import { printNotes } from '../../common/command/hints/lossWarning';
 import { localized } from '../../common/command/language';
+import { adviceForSetUp, standInAdvice } from '../../common/command/scripts/setUpAdvice';
 import { DockerCall, type DockerContext } from './call';
 import { parseLine } from './commandLine';
 import { config } from './config';
@@ -16,7 +18,7 @@ import { logs } from './logs';
 import { acceptNetwork, changeConnection } from './network';
 import { port } from './port';
 import { ps } from './ps';
-import { notSimulated, withSubstitute } from './refusals';
+import { NotSimulated, notSimulated, withSubstitute } from './refusals';
 import { down, pruneContainers, pruneVolumes, removeNamed, removeServices } from './removal';
 import { run } from './run';
 import { up } from './up';
@@ -83,12 +85,17 @@ const [dockerVersion, composeVersion] = ['28.0.0, build kafka-lab', 'v2.40.0-kaf
 export async function runDocker(context: DockerContext, argv: readonly string[] | undefined): Promise<number> {
   const project = context.withCluster(context.path, (session) => session.read(projectOf));
   if (!project) {
-    context.err(localized(context, ['docker and sudo exist only for a cluster from: kafka-lab init --compose FILE']));
+    const message = ['docker and sudo exist only for a cluster from: kafka-lab init --compose FILE'] as const;
+    noteCannotRun(
+      message,
+      argv ? adviceForSetUp('kafka-lab init --compose docker-compose.yml') : standInAdvice('sudo'),
+    );
+    context.err(localized(context, message));
     return notFoundExitCode;
   }
   try {
     if (!argv)
-      throw new CliRefusal(['Here sudo runs only docker, because another program could start the real Docker']);
+      throw new NotSimulated(['Here sudo runs only docker, because another program could start the real Docker']);
     const line = parseLine(argv);
     const call = new DockerCall(context, line, project);
     const commands = line.isCompose ? composeCommands : dockerCommands;
@@ -102,10 +109,12 @@ export async function runDocker(context: DockerContext, argv: readonly string[] 
     if (['', 'help', '--help'].includes(line.command))
       throw new CliRefusal(['This docker is simulated by kafka-lab. It has: {0}', names]);
     const list = ['kafka-lab does not simulate {0}. Its docker has: {1}', call.title, names] as const;
-    throw new CliRefusal(withSubstitute(call.title, ['kafka-lab does not simulate {0}', call.title], list));
+    throw new NotSimulated(withSubstitute(call.title, ['kafka-lab does not simulate {0}', call.title], list));
   } catch (error) {
     if (!(error instanceof CliRefusal || error instanceof RefusedOperation || error instanceof UnknownEncoding))
       throw error;
+    if (error instanceof NotSimulated) noteCannotRun(error.phrase);
+    else noteError('Refused', error.phrase);
     printNotes(context, [error.phrase]);
     return 1;
   }

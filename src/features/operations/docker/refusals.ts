@@ -47,10 +47,13 @@ export function withToolsContainer({ containers }: Project, message: Message): M
   return ["{0}. For Kafka's tools, use: {1}", message, command];
 }
 
+/** The simulated Docker lacks a command or an option, so a test cannot expect this refusal. */
+export class NotSimulated extends CliRefusal {}
+
 /** The refusal of a command or an option. @param substitute replaces the usual one */
 export function notSimulated(typed: string, substitute?: string): CliRefusal {
   const message: Message = ['kafka-lab does not simulate {0}', typed];
-  return new CliRefusal(
+  return new NotSimulated(
     substitute ? ['{0}. For a similar effect: {1}', message, substitute] : withSubstitute(typed, message),
   );
 }

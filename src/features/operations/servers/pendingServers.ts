@@ -8,13 +8,13 @@ import { wallClock } from '../../../host/process/wallClock';
 import { stoppingSinceMs } from '../../../sim/cluster/processes';
 import { isBroker } from '../../../sim/model/liveness';
 import { earliestJoinMs, isSignalled } from '../../../sim/model/scriptedNodes';
-import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../sim/model/turn';
 import { foregroundFolderOf } from '../../../storage/locations/clusterPaths';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { isReplayed } from '../../../storage/sessions/openSessions';
 import type { CliContext } from '../../common/command/context';
 import { bashScriptAround } from '../../common/command/scripts/bashScript';
+import { startFilesOf } from '../../common/command/scripts/serverProcesses';
 import { kafkaHomeOf, updateHomeLog } from './homeLogs';
 import type { ScriptContext } from './scriptContext';
 
@@ -70,7 +70,7 @@ export function leavePending(script: ScriptContext, session: ClusterSession, pen
       name,
       `${ownerId}`,
       'kafka.Kafka',
-      ...session.read((view) => filesOf(view, pending)),
+      ...session.read((view) => [...startFilesOf(view, pending.ids).values()]),
     ];
     const launcher = join(cli.packageFolder, 'bin', 'kafka-lab.cjs');
     if (currentHost().programs.startDetached?.(launcher, argv, { KAFKA_LAB_HOME: dirname(cli.path) }))
@@ -107,15 +107,4 @@ export function removeNote(note: string): void {
 function runningProcessOf(note: string): string | undefined {
   const identity = unlessFailed(() => fileSystem().readText(note));
   return identity && currentHost().processes.isRunning(identity) ? identity : undefined;
-}
-
-/** The properties files with which the nodes were started last. */
-function filesOf(view: StoredCluster, { ids }: PendingChange): readonly string[] {
-  const files = new Map<number, string>();
-  for (const { record, cause } of view.past.records({ type: 'NodeProcessRecord' })) {
-    if (record.type !== 'NodeProcessRecord' || !ids.includes(record.id) || cause.kind !== 'command') continue;
-    const [name, ...argv] = cause.words;
-    if (name === 'kafka-server-start') files.set(record.id, argv.find((word) => word !== '-daemon')!);
-  }
-  return [...files.values()];
 }

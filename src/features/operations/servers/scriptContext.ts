@@ -1,5 +1,6 @@
 import { DeadlineReached } from '../../../base/deadline';
-import type { Message } from '../../../base/text/phrase';
+import type { Message, Phrase } from '../../../base/text/phrase';
+import { noteCannotRun, noteError } from '../../../host/process/outcome';
 import type { CommandCause } from '../../../sim/model/causes';
 import { operatorFolderOf } from '../../../storage/locations/operatorFolder';
 import type { CliContext } from '../../common/command/context';
@@ -25,8 +26,16 @@ export function printHint({ cli }: Pick<ScriptContext, 'cli'>, hint: Message): v
   noteUncheckedOffer(cli, [hint]);
 }
 
+/** With -daemon, the script itself prints nothing, and exits with 0. */
+export function noteFailedStart(script: ScriptContext, file: string, reason: Phrase): void {
+  const message: Message = ['the process of {0} has exited: {1}', file, reason];
+  noteError('StartFailed', message);
+  printHint(script, message);
+}
+
 /** Reports something that Kafka would do, but kafka-lab cannot simulate. Returns the exit code. */
 export function refuse({ cli }: ScriptContext, reason: Message): number {
+  noteCannotRun(reason);
   const message = `kafka-lab: ${localized(cli, reason)}`;
   cli.err(cli.streams.isTerminal(2) ? withLabAdvice(message) : message);
   return 1;

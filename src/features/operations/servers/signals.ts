@@ -5,21 +5,13 @@ import { join } from '../../../host/paths';
 import { currentCommand } from '../../../host/process/commandState';
 import { type ForegroundNode, tieToProcess } from '../../../storage/sessions/foregroundNodes';
 import { isReplayed } from '../../../storage/sessions/openSessions';
+import { effectOfSignal, type SignalEffect } from '../../common/command/scripts/serverProcesses';
 import type { ScriptContext } from './scriptContext';
-
-export type SignalEffect = 'stop' | 'kill' | 'pause' | 'resume';
-
-const signalEffects: readonly (readonly [RegExp, SignalEffect])[] = [
-  [/^(?:TERM|15|INT|2|HUP|1)$/, 'stop'],
-  [/^(?:KILL|9)$/, 'kill'],
-  [/^STOP$/, 'pause'],
-  [/^CONT$/, 'resume'],
-];
 
 /** What a stop script does with the variable SIGNAL. */
 export function chosenSignal(): Result<SignalEffect, Message> {
   const signal = (currentCommand().environment.SIGNAL || 'TERM').toUpperCase().replace(/^SIG/, '');
-  const effect = signalEffects.find(([names]) => names.test(signal))?.[1];
+  const effect = effectOfSignal(signal);
   return effect ? ok(effect) : err(['SIGNAL must be TERM, INT, HUP, KILL, STOP or CONT, not {0}', signal]);
 }
 

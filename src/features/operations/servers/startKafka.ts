@@ -34,7 +34,7 @@ import { machineOfStart } from './brokerLogs';
 import { keepEarlyBroker } from './earlyBrokers';
 import { leavePending } from './pendingServers';
 import { switchCluster } from './replaceCluster';
-import { pauseInForeground, printHint, refuse, type ScriptContext } from './scriptContext';
+import { noteFailedStart, pauseInForeground, printHint, refuse, type ScriptContext } from './scriptContext';
 import { showAsStarted, tieToScript } from './signals';
 import { shutDown, signalNodes } from './stopKafka';
 import { returnsAtOnce } from './unawaited';
@@ -77,7 +77,7 @@ export async function startKafka(script: ScriptContext, start: KafkaStart): Prom
       hintAtWait(script, session.view, node);
       return 0;
     }
-    printHint(script, ['the process of {0} has exited: {1}', file, refusal.message]);
+    noteFailedStart(script, file, refusal.message);
     return isDaemon ? 0 : 1;
   }
   if (metadataDirOf(node) === undefined) markCreatedDirs(cli, session, allDirsOf(node));

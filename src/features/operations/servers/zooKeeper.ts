@@ -31,7 +31,7 @@ import { markCreatedDirs, noticeRemovedDirs } from '../../common/command/cluster
 import { takeEarlyBrokers } from './earlyBrokers';
 import { updateHomeLog, withHomeLog, zooKeeperLog } from './homeLogs';
 import { isEmptyCluster, switchCluster } from './replaceCluster';
-import { pauseInForeground, printHint, refuse, type ScriptContext } from './scriptContext';
+import { noteFailedStart, pauseInForeground, printHint, refuse, type ScriptContext } from './scriptContext';
 import { chosenSignal, showAsStarted, tieToScript } from './signals';
 import { startKafka, waitForStart } from './startKafka';
 import { returnsAtOnce } from './unawaited';
@@ -60,7 +60,7 @@ export async function startZooKeeper(
   };
   const exit = (exitCode: number, hint: Message): number => {
     if (texts.logsExitCode) log('ERROR', `Exiting JVM with code ${exitCode}`, 'org.apache.zookeeper.util.ServiceUtils');
-    printHint(script, ['the process of {0} has exited: {1}', file, hint]);
+    noteFailedStart(script, file, hint);
     return isDaemon ? 0 : exitCode;
   };
   if (!isDaemon) await script.pause(0);

@@ -1,7 +1,7 @@
 import { withWriteErrors } from '../../../host/files/fileErrors';
 import { unlessMissing } from '../../../host/files/unlessMissing';
 import { fileSystem } from '../../../host/host';
-import { absolutePath } from '../../../host/process/commandState';
+import { absolutePath, currentCommand } from '../../../host/process/commandState';
 import { privateDataOf, restoreCluster, saveCluster } from '../../../storage/files/savedClusters';
 import { importedSnapshotName, saveSnapshot } from '../../../storage/files/snapshots';
 import { isClusterFile, pathExists, requireCluster } from '../../../storage/store/clusterFile';
@@ -51,6 +51,8 @@ export function importCluster(
   removeSpareCluster(context.ownPath);
   if (!options.force) requireNoLabHere(context);
   const path = context.ownPath;
+  const { outcome } = currentCommand();
+  if (outcome && !fileSystem().exists(absolutePath(file))) outcome.unreadFile = file;
   restoreCluster(absolutePath(file), path, context.wallClock, forceHint(command, file, options), /* isImported */ true);
   // `kafka-lab reset` returns to this snapshot.
   saveSnapshot(path, importedSnapshotName, context.wallClock);

@@ -1,7 +1,10 @@
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { createContext, Script } from 'node:vm';
+import { DeadlineReached } from '../../../base/deadline';
+import type { WorkBudget } from '../../../base/workBudget';
 import type { CommandState } from '../../../host/interfaces/processes';
 import { signalExitCodes } from '../../../host/process/exitCodes';
+import { useBudgets } from '../../../host/process/replayBudget';
 import { stopwatchMs } from '../../../host/process/wallClock';
 import { Signalled } from '../../../host/shell/errors';
 
@@ -24,14 +27,31 @@ export class ScriptTimeout extends Error {
 
 const callOfCalculate = new Script('calculate()');
 
-/** The real time that a script may take. Its functions belong into the script's `CommandState`. */
-export class ScriptLimit {
+/** The real time that a script may take. It and its functions belong into the script's `CommandState`. */
+export class ScriptLimit implements WorkBudget {
   isReached = false;
   private readonly endMs: number;
+  private breakMs = stopwatchMs() + realPauseMs;
   private sandbox: object | undefined;
 
   constructor(limitMs: number) {
     this.endMs = stopwatchMs() + limitMs;
+    useBudgets();
+  }
+
+  /** Only the time counts. */
+  add(): void {}
+
+  /** It ends a tool that works without a pause. */
+  spend(): void {
+    this.isReached ||= stopwatchMs() >= this.endMs;
+    if (this.isReached) throw new DeadlineReached(signalExitCodes.SIGTERM);
+  }
+
+  dueBreak(): (() => Promise<void>) | undefined {
+    if (stopwatchMs() < this.breakMs) return undefined;
+    this.breakMs = stopwatchMs() + realPauseMs;
+    return () => setImmediate();
   }
 
   readonly sleep: CommandState['sleep'] = async (ms) => {

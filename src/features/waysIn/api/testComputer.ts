@@ -29,7 +29,7 @@ export function testComputer(folder: string, keptFile: KeptFile, borrowed?: Borr
     [dataFolder]: folder,
   };
   return new SimulatedComputer(
-    { home, mounts, borrowed },
+    { home, mounts, borrowed, hidesUsersPaths: true },
     { HOME: home, USER: 'learner', PATH: '/usr/bin:/bin', LANG: 'C.UTF-8' },
     keptFile.releaseAt,
   );

@@ -1,20 +1,24 @@
 import { toText } from '../../../base/bytes';
+import { cannotRun } from '../../../base/text/commandOutcome';
 import { translatorFor } from '../../../base/text/language';
-import { shellLine, shellText } from '../../../base/text/shell';
+import { shellText } from '../../../base/text/shell';
 import { userText, withPlainLines } from '../../../base/text/userText';
 import { currentHost } from '../../../host/host';
+import type { Environment } from '../../../host/interfaces/processes';
 import type { ShellDisks, StubCall } from '../../../host/interfaces/shell';
 import { currentCommand, runWithState } from '../../../host/process/commandState';
 import { interruptedExitCode } from '../../../host/process/exitCodes';
 import { Collector } from '../../../host/shell/channels';
 import { optionsInFirstLine } from '../../../host/shell/commands/scripts';
-import type { ScriptWatcher } from '../../../host/shell/context';
-import { ShellSession } from '../../../host/shell/shellSession';
+import type { Context } from '../../../host/shell/context';
+import { type SessionOptions, ShellSession } from '../../../host/shell/shellSession';
 import { Output } from '../../../host/terminal/output';
 import { capturingStreams, type Streams } from '../../../host/terminal/streams';
 import { toolNames } from '../../../kafka/tools/registry';
+import { shellAdvice } from '../../common/command/scripts/setUpAdvice';
 import { shellClocks } from '../../common/command/scripts/shellClock';
 import { shellDisks } from '../../common/command/scripts/shellDisks';
+import { shellServers } from '../../common/command/scripts/shellServers';
 import { type Call, needsProcess } from './arguments';
 import { ScriptLimit, ScriptTimeout } from './scriptLimit';
 import { clusterVariables } from './testComputer';
@@ -23,7 +27,7 @@ import type { RunResult, ShellOptions } from './types';
 const defaultTimeoutMs = 30_000;
 
 /** Runs kafka-lab or one of Kafka's tools as the current command. */
-type RunCall = (call: Call, streams: Streams) => Promise<number>;
+export type RunCall = (call: Call, streams: Streams) => Promise<number>;
 
 export interface ScriptResult extends RunResult {
   /** We end a command that would wait for ever. That is no failure, unless `set -e` skips the rest of the script. */
@@ -35,61 +39,22 @@ export function scriptText(script: string | Uint8Array): string {
   return typeof script === 'string' ? withPlainLines(script) : userText(script, 'script');
 }
 
-/** A script of `kafka-lab test`. Its errors go to its standard output, in their order. */
-interface TestedFile {
-  readonly name: string;
-  readonly folder: string;
-  readonly watcher: ScriptWatcher;
-}
-
-/** Runs the script of `cluster.shell` or `kafka-lab test` in a new shell. @throws ScriptTimeout */
-export async function runTestScript(
-  runCall: RunCall,
-  text: string,
-  options: ShellOptions,
-  file?: TestedFile,
-): Promise<ScriptResult> {
+/** Runs the script of `cluster.shell` in a new shell. @throws ScriptTimeout */
+export async function runTestScript(runCall: RunCall, text: string, options: ShellOptions): Promise<ScriptResult> {
   const { input = '', language = 'en', args = [], env = {}, timeoutMs = defaultTimeoutMs } = options;
   const printed = { 1: new Collector(), 2: new Collector() };
-  const output = new Output((stream, bytes) => printed[file ? 1 : stream].write(new Uint8Array(bytes)));
+  const output = new Output((stream, bytes) => printed[stream].write(new Uint8Array(bytes)));
   const streams = { ...capturingStreams(Buffer.from(input), () => undefined), output, language };
   const limit = new ScriptLimit(timeoutMs);
-  const { sleep, runWithinLimit } = limit;
   const variables = Object.entries(env).flatMap(([name, value]) => (value === undefined ? [] : [[name, `${value}`]]));
-  const system = currentHost();
-  // A script may remove them, so each script creates them.
-  for (const folder of [system.user.homeFolder, system.user.tempFolder])
-    system.files.makeFolder(folder, { recursive: true });
   let hasEndedTool = false;
-  const session = new ShellSession({
-    system,
-    folder: file?.folder ?? system.user.homeFolder,
-    watcher: file?.watcher,
-    environment: { ...currentCommand().environment, ...Object.fromEntries(variables) },
-    isInteractive: false,
-    simulatesTime: true,
-    tools: {
-      names: ['kafka-lab', ...toolNames],
-      run: async (call, toolStreams) => {
-        if (file && needsProcess(call)) file.watcher.noteMissing(shellLine`kafka-lab ${call.argv[0]!}`);
-        const toolExitCode = await runToolOnTestCluster(runCall, call, toolStreams);
-        hasEndedTool ||= toolExitCode === interruptedExitCode;
-        return toolExitCode;
-      },
-      simulatesDocker: () => true,
-      disks: () => disksOf(shellDisks(output)),
-      clock: () => inCluster(() => shellClocks.test(output)),
-    },
-  });
-  const exitCode = await runWithState({ ...currentCommand(), ownsProcess: false, sleep, runWithinLimit }, async () => {
-    const failure = await session.run(
-      shellText(['set', ...optionsInFirstLine(text), '--', ...args.map(String)]),
-      streams,
-    );
-    if (failure !== 0) return failure;
-    return session.runScript(file?.name ?? 'script', text, streams);
-  });
-  output.flush();
+  const runNotingEnd: RunCall = async (call, toolStreams) => {
+    const toolExitCode = await runCall(call, toolStreams);
+    hasEndedTool ||= toolExitCode === interruptedExitCode;
+    return toolExitCode;
+  };
+  const session = testShell(runNotingEnd, output, { variables: Object.fromEntries(variables) });
+  const exitCode = await runInTestShell(session, { name: 'script', text, args: args.map(String) }, streams, limit);
   const texts = { stdout: toText(printed[1].bytes()), stderr: toText(printed[2].bytes()) };
   const isEndedByUs = hasEndedTool && exitCode === interruptedExitCode && !session.stopsAtFailure;
   if (!limit.isReached) return { ...texts, exitCode, hasFailed: exitCode !== 0 && !isEndedByUs };
@@ -100,17 +65,72 @@ export async function runTestScript(
   throw new ScriptTimeout(reason, texts.stdout, texts.stderr);
 }
 
+interface TestShellOptions extends Pick<SessionOptions, 'watcher'> {
+  /** Default: the home folder. */
+  readonly folder?: string | undefined;
+  readonly variables?: Environment;
+}
+
+/** A new shell for `cluster.shell` or `kafka-lab test`, on the current simulated computer. */
+export function testShell(runCall: RunCall, output: Output, options: TestShellOptions): ShellSession {
+  const system = currentHost();
+  // A script may remove them, so each script creates them.
+  for (const folder of [system.user.homeFolder, system.user.tempFolder])
+    system.files.makeFolder(folder, { recursive: true });
+  return new ShellSession({
+    system,
+    folder: options.folder ?? system.user.homeFolder,
+    watcher: options.watcher,
+    environment: { ...currentCommand().environment, ...options.variables },
+    isInteractive: false,
+    simulatesTime: true,
+    tools: {
+      names: ['kafka-lab', ...toolNames],
+      run: (call, streams) => runToolOnTestCluster(runCall, call, streams),
+      simulatesDocker: () => true,
+      disks: () => disksOf(shellDisks(output)),
+      servers: async () => inCluster(() => shellServers(output)),
+      clock: () => inCluster(() => shellClocks.test(output)),
+    },
+  });
+}
+
+interface ShellScript {
+  readonly name: string;
+  readonly text: string;
+  readonly args: readonly string[];
+  /** See `ShellSession.runScript`. */
+  readonly setUp?: ((context: Context) => Promise<number>) | undefined;
+}
+
+/** Runs a script in a shell from `testShell`, and returns its exit code. */
+export function runInTestShell(
+  session: ShellSession,
+  { name, text, args, setUp }: ShellScript,
+  streams: Streams,
+  limit: ScriptLimit,
+): Promise<number> {
+  const { sleep, runWithinLimit } = limit;
+  const state = { ...currentCommand(), ownsProcess: false, sleep, runWithinLimit, workBudget: limit };
+  return runWithState(state, async () => {
+    const failure = await session.run(shellText(['set', ...optionsInFirstLine(text), '--', ...args]), streams);
+    return failure === 0 ? session.runScript(name, text, streams, setUp) : failure;
+  }).finally(() => streams.output.flush());
+}
+
 async function runToolOnTestCluster(runCall: RunCall, call: StubCall, streams: Streams): Promise<number> {
   if (needsProcess(call)) {
     const refusal = ['kafka-lab {0} needs a process of its own. Start it with cluster.env', call.argv[0]!] as const;
     streams.output.printMessage(translatorFor(streams.language)(refusal));
+    const problem = cannotRun(['kafka-lab {0} needs a process of its own.', call.argv[0]!], shellAdvice);
+    currentCommand().outcomeListener?.note({ words: [call.name, ...call.argv], problems: [problem], exitCode: 1 });
     return 1;
   }
   return inCluster(() => runCall(call, streams));
 }
 
 /** The shell's own variables do not name the cluster. */
-function inCluster<T>(action: () => T): T {
+export function inCluster<T>(action: () => T): T {
   const command = currentCommand();
   return runWithState({ ...command, environment: { ...command.environment, ...clusterVariables } }, action);
 }

@@ -1,46 +1,73 @@
-import { toText } from '../../../base/bytes';
-import { shellQuote } from '../../../base/text/shell';
+import { toBytes } from '../../../base/bytes';
+import { jsonValueOf } from '../../../base/schemas';
+import type { CommandOutcome } from '../../../base/text/commandOutcome';
+import { shellQuote, shellText } from '../../../base/text/shell';
+import { hasName } from '../../../host/box/borrowedFolder';
 import { currentHost, fileSystem } from '../../../host/host';
-import { join } from '../../../host/paths';
-import { currentCommand } from '../../../host/process/commandState';
+import { basename, join } from '../../../host/paths';
+import { currentCommand, innerCommandState, runWithState } from '../../../host/process/commandState';
+import { outcomeFileVariable, outcomeLanguageVariable } from '../../../host/process/outcome';
+import { optionsInFirstLine } from '../../../host/shell/commands/scripts';
+import { bytesOf, textOf } from '../../../host/shell/rawBytes';
 import { homeFolderName } from '../../../storage/locations/clusterPaths';
 import { choiceVariables } from '../../common/command/scripts/testedScript';
 import { launcherOf } from '../../common/commandsOnPath/links';
-import { rootFolderIn } from '../api/testComputer';
-import { failureOf, type ScriptShell, timeoutFailure } from './scriptRun';
+import { currentClusterProblem } from './clusterProblem';
+import { maxOutputMegabytes, ScriptOutput } from './scriptOutput';
+import { limitFailure, type ScriptShell, type TestScript } from './scriptRun';
+import { type Place, Verdict } from './verdict';
 
-const maxOutputMegabytes = 50;
+/** The line that follows the outcomes of the set-up in their file. */
+const endOfSetUp = 'end of the set-up';
 
-/** Runs a script with `kafka-lab shell FILE`, in a process that can be ended with all that it has started. */
-export const inBash: ScriptShell = async (context, script, { scratch, borrowed }) => {
+/**
+ * `--shell`: runs a script with `kafka-lab shell FILE`, in its real folder and with the user's rights. Its process can
+ * be ended with all that it has started.
+ */
+export const inBash: ScriptShell = async (context, script, { scratch }) => {
   const files = fileSystem();
   const support = currentHost().processes.programSupport!();
-  const [setUp, failures, temporary] = [join(scratch, 'set-up'), join(scratch, 'failures'), join(scratch, 'tmp')];
+  const inScratch = (name: string) => join(scratch, name);
+  const [start, outcomes, setUpOutput, temporary] = [
+    inScratch('start'),
+    inScratch('outcomes'),
+    inScratch('set-up-output'),
+    inScratch('tmp'),
+  ];
   files.makeFolder(temporary);
-  files.write(failures, '');
-  files.write(setUp, assertWatch(failures, /\btrap\b.*\bERR\b/.test(script.text)));
-  borrowed!.fetchForPrograms(script.text);
+  for (const path of [outcomes, setUpOutput]) files.write(path, '');
+  files.write(start, startLines(script, scratch, setUpOutput, outcomes).join('\n'));
   const environment = {
     ...withoutUsersSettings(),
     ...choiceVariables(script),
-    KAFKA_LAB_HOME: join(scratch, homeFolderName),
+    KAFKA_LAB_HOME: inScratch(homeFolderName),
     KAFKA_LAB_TEST_LANGUAGE: 'en',
+    [outcomeFileVariable]: outcomes,
+    [outcomeLanguageVariable]: script.language,
     XDG_DATA_HOME: scratch,
     TMPDIR: temporary,
-    BASH_ENV: setUp,
+    BASH_ENV: start,
     LC_ALL: 'C',
     TZ: 'UTC',
   };
-  const { exitCode, exceededLimit, ...run } = await support.runToEnd(
-    [support.nodePath, launcherOf(context), 'shell', '--', script.name],
-    { folder: borrowed!.folder, environment },
+  const run = await support.runToEnd(
+    [support.nodePath, launcherOf(context), 'shell', '--', script.name, ...(script.args ?? [])],
+    { folder: script.folder!, environment },
     { ms: script.limitMs, outputBytes: maxOutputMegabytes * 1e6 },
   );
+  const verdict = verdictOf(files.readText(outcomes), script);
+  const output = new ScriptOutput();
   // The temporary folder has another name in each run.
-  const output = toText(run.output).replaceAll(rootFolderIn(scratch), '').replaceAll(scratch, '');
-  if (exceededLimit === 'ms') return { output, failure: timeoutFailure(script) };
-  if (exceededLimit) return { output, failure: ['prints more than {0} MB', maxOutputMegabytes] };
-  return { output, failure: failureOf(exitCode, firstFailedAssert(files.readText(failures), script.text)) };
+  output.write(bytesOf(textOf(verdict.isInSetUp ? files.read(setUpOutput) : run.output).replaceAll(scratch, '')));
+  output.isTooLong = run.exceededLimit === 'outputBytes';
+  if (run.exceededLimit) verdict.fail(limitFailure(script, output));
+  const state = innerCommandState({ folder: scratch, environment, ownsProcess: false });
+  const readProblem = () => runWithState(state, () => currentClusterProblem(context.streams.output));
+  verdict.endScript(run.exitCode, { clusterProblem: run.exitCode === 0 ? undefined : readProblem() });
+  const sourceLines =
+    `${script.setUp?.text ?? ''}\n${script.text}`.match(/^(?:[^#\n]*[\s;&|({])?(?:\.|source)\s.*/gm) ?? [];
+  const hasSourced = (path: string) => sourceLines.some((line) => hasName(line, basename(path)));
+  return { verdict, output, notes: [], notesOnInput: [], usedFiles: [], hasSourced };
 };
 
 /** Only the permission to start real programs is meant for the script too. */
@@ -49,39 +76,65 @@ function withoutUsersSettings(): Record<string, string | undefined> {
   return Object.fromEntries(Object.entries(currentCommand().environment).filter(([name]) => isKept(name)));
 }
 
-/**
- * Lines for bash 3.2 that note each failed `kafka-lab assert`. The trap ERR runs where `set -e` would end the script.
- * @param hasOwnTrap the script's trap would replace ours, so it must call ours first
- */
-function assertWatch(file: string, hasOwnTrap: boolean): string {
-  const ownTrap = `trap() {
-  case " \${*:2} " in
-    *' ERR '*)
-      [ "$1" != -- ] || shift
-      builtin trap -- "$@"
-      if [ "$1" = - ]; then builtin trap "$_kl_on_error" ERR; else builtin trap "$_kl_on_error; $1" ERR; fi ;;
-    *) builtin trap "$@" ;;
-  esac
-}`;
-  return `_kl_note_assert() {
-  local call='(kafka-lab[^ ]*|\\$[^ ]+) +assert( |$)'
-  [[ ! $2 =~ $call ]] || echo "\${BASH_LINENO[*]}|\${BASH_SOURCE[1]-}" >> ${shellQuote(file)}
-  return "$1"
-}
-_kl_on_error='{ _kl_note_assert "$?" "$BASH_COMMAND" && :; } 2>/dev/null'
-set -E
-trap "$_kl_on_error" ERR
-${hasOwnTrap ? ownTrap : ''}
-`;
+/** What bash runs before the script. The bash that starts `kafka-lab shell` reads it too, and must skip it. */
+function startLines(
+  { text, setUp, folder }: TestScript,
+  scratch: string,
+  setUpOutput: string,
+  outcomes: string,
+): readonly string[] {
+  const setOptionsOf = (script: string) => {
+    const options = optionsInFirstLine(script);
+    return options.length > 0 ? [shellText(['set', ...options])] : [];
+  };
+  const lines = ['case $- in *c*) return 0 ;; esac', 'unset BASH_ENV'];
+  if (setUp) {
+    // bash reads neither a byte order mark nor the line ends of Windows.
+    const isPlain = textOf(fileSystem().read(setUp.absolutePath)) === setUp.text;
+    const path = isPlain ? setUp.absolutePath : join(scratch, basename(setUp.absolutePath));
+    if (!isPlain) fileSystem().write(path, toBytes(setUp.text));
+    lines.push(
+      ...setOptionsOf(setUp.text),
+      `. ${shellQuote(path)} > ${shellQuote(setUpOutput)} 2>&1`,
+      '{ _kl_code=$?; set +eux +o pipefail; } 2> /dev/null',
+      '[ "$_kl_code" = 0 ] || exit "$_kl_code"',
+      `cd ${shellQuote(folder!)} && echo ${shellQuote(endOfSetUp)} >> ${shellQuote(outcomes)} || exit`,
+    );
+  }
+  return [...lines, ...setOptionsOf(text), ''];
 }
 
-/** Without `set -e`, bash also runs the trap inside a function that is called as `! name`. That is no failure. */
-function firstFailedAssert(notes: string, script: string): string | undefined {
-  const scriptLines = script.split('\n');
-  for (const [, numbers, file] of notes.matchAll(/^([\d ]+)\|(.*)$/gm)) {
-    const [line, ...callers] = numbers!.split(' ').map(Number);
-    if (!callers.some((caller) => /(?:^|[\s;&|(])!\s/.test(scriptLines[caller - 1] ?? '')))
-      return `${file}: line ${line}`;
+/** We cannot see what bash does with an exit code, so no failure counts as handled. */
+function verdictOf(outcomeLines: string, script: TestScript): Verdict {
+  const verdict = new Verdict(script.setUp !== undefined);
+  const lines = outcomeLines.split('\n');
+  const outcomes = lines.map((line) => jsonValueOf(line) as CommandOutcome | undefined);
+  const ended = new Set(
+    outcomes
+      .filter((each) => each?.exitCode !== undefined && each.problems.length > 0)
+      .map((each) => shellText(each!.words)),
+  );
+  for (const [at, outcome] of outcomes.entries()) {
+    if (lines[at] === endOfSetUp) verdict.endSetUp();
+    // Only the outcome at the end of a command has its hint.
+    if (!outcome || (outcome.exitCode === undefined && ended.has(shellText(outcome.words)))) continue;
+    const source = verdict.isInSetUp ? script.setUp! : { path: script.path ?? script.name, text: script.text };
+    const place = outcome.problems.length > 0 ? placeOf(outcome.words, source) : undefined;
+    // Here no `!` can expect that a release lacks an option, so a golden file may.
+    const problems = outcome.problems.map((problem) =>
+      problem.severity === 'unknown-option' ? { ...problem, severity: 'error' as const } : problem,
+    );
+    verdict.noteOutcome({ ...outcome, problems }, place);
+    if (problems.length > 0) verdict.noteUnhandled({ ...outcome, problems }, place);
   }
-  return undefined;
+  return verdict;
+}
+
+/** The line is known only if a single one has all words of the command. */
+function placeOf(words: readonly string[], { path, text }: { readonly path: string; readonly text: string }): Place {
+  const lines = text.split('\n');
+  const fitting = [...lines.keys()].filter(
+    (at) => !/^\s*#/.test(lines[at]!) && words.every((word) => lines[at]!.includes(word)),
+  );
+  return { file: path, line: fitting.length === 1 ? fitting[0]! + 1 : undefined, command: shellText(words) };
 }

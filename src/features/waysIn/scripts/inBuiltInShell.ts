@@ -1,47 +1,129 @@
-import type { Message } from '../../../base/text/phrase';
+import { cannotRun } from '../../../base/text/commandOutcome';
 import { BorrowedFolder } from '../../../host/box/borrowedFolder';
+import { Box, needPhrase } from '../../../host/box/box';
+import { relativePath } from '../../../host/files/relativePath';
 import { currentHost } from '../../../host/host';
+import { join } from '../../../host/paths';
 import { currentCommand, runWithState } from '../../../host/process/commandState';
-import type { ScriptWatcher } from '../../../host/shell/context';
-import type { Streams } from '../../../host/terminal/streams';
+import { optionsInFirstLine, runSourced } from '../../../host/shell/commands/scripts';
+import type { Context } from '../../../host/shell/context';
+import { shellPath } from '../../../host/shell/shellPaths';
+import { Output, shortErrorMessage } from '../../../host/terminal/output';
+import { capturingStreams } from '../../../host/terminal/streams';
+import { homeFolderName } from '../../../storage/locations/clusterPaths';
+import { shellAdvice } from '../../common/command/scripts/setUpAdvice';
 import { choiceVariables } from '../../common/command/scripts/testedScript';
-import { type Call, mayReplaceFile } from '../api/arguments';
-import { ScriptTimeout } from '../api/scriptLimit';
-import { testComputer } from '../api/testComputer';
-import { runTestScript } from '../api/testScript';
-import { borrowedTop, failureOf, type ScriptShell, timeoutFailure } from './scriptRun';
+import { mayReplaceFile } from '../api/arguments';
+import { ScriptLimit } from '../api/scriptLimit';
+import { rootFolderIn, testComputer } from '../api/testComputer';
+import { inCluster, type RunCall, runInTestShell, testShell } from '../api/testScript';
+import { currentClusterProblem } from './clusterProblem';
+import { ScriptOutput } from './scriptOutput';
+import { limitFailure, type ScriptShell, type SetUp } from './scriptRun';
+import { ShellWatcher } from './shellWatcher';
+import { Verdict } from './verdict';
 
-/** Runs a script as `cluster.shell` does. */
-export const inBuiltInShell: ScriptShell = async (context, script, { scratch, keptFile, borrowed }) => {
-  let failedAssert: string | undefined;
-  let endless: Message | undefined;
-  let missing: string | undefined;
-  const watcher: ScriptWatcher = {
-    noteFailure: ({ name, argv, place }) => {
-      if (name === 'kafka-lab' && argv[0] === 'assert') failedAssert ??= place;
+/** The name of the folder below `/` in which a script finds the user's files. */
+const borrowedTop = 'test';
+
+/** Runs a script in a box, with a private copy of its folder. It reaches no program, socket or file of the user. */
+export const inBuiltInShell: ScriptShell = async (context, script, { scratch, keptFile }) => {
+  const host = currentHost();
+  const isHidden = (name: string) => name === homeFolderName;
+  const top = join(rootFolderIn(scratch), borrowedTop);
+  const borrowed = script.folder === undefined ? undefined : new BorrowedFolder(host, top, script.folder, isHidden);
+  const box = new Box(scratch);
+  const computer = box.run(() => testComputer(scratch, keptFile, borrowed));
+  const verdict = new Verdict(script.setUp !== undefined);
+  const limit = new ScriptLimit(script.limitMs);
+  const [printed, printedBySetUp] = [new ScriptOutput(), new ScriptOutput()];
+  const output = new Output((_, bytes) => {
+    if (!verdict.failure && !limit.isReached) watcher.write(bytes);
+    // The same signal ends the script at both limits.
+    limit.isReached ||= printed.isTooLong;
+  });
+  const watcher: ShellWatcher = new ShellWatcher(verdict, printed, {
+    language: script.language,
+    clusterProblem: () => inCluster(() => currentClusterProblem(output)),
+    usersFileOf: (path) => {
+      const absolute = borrowed?.sourceOf(computer.mounts.real(path));
+      if (absolute === undefined) return undefined;
+      const { paths } = host;
+      return {
+        absolute,
+        shown: paths.join(paths.dirname(script.path ?? ''), relativePath(paths, script.folder!, absolute)),
+      };
     },
-    noteEndlessWait: (place) => {
-      endless ??= ['a tool would wait for ever ({0})', place];
-    },
-    noteMissing: (what) => {
-      missing ??= what;
-    },
-  };
-  const runCall = (call: Call, streams: Streams): Promise<number> => {
+  });
+  watcher.shownFiles.set(script.name, script.path ?? script.name);
+  const runCall: RunCall = async (call, streams) => {
     if (mayReplaceFile(call)) keptFile.release();
     const command = currentCommand();
     const environment = { ...command.environment, ...choiceVariables(script) };
-    return runWithState({ ...command, environment }, () => context.runAsProgram(call.name, call.argv, streams));
+    box.takeRefusal();
+    const exitCode = await runWithState({ ...command, environment }, () =>
+      context.runAsProgram(call.name, call.argv, streams),
+    );
+    const need = box.takeRefusal();
+    if (need) {
+      const message = ['This command {0}, which is not possible here', needPhrase(need)] as const;
+      verdict.noteUnhandled(
+        { words: [call.name], problems: [cannotRun(message, shellAdvice)] },
+        watcher.placeOf(watcher.site),
+      );
+    }
+    return exitCode;
   };
+  const setUp = script.setUp && setUpIn(script.setUp, watcher, verdict, printedBySetUp, script.folder!);
   keptFile.keep();
-  try {
-    const { stdout, exitCode } = await testComputer(scratch, keptFile, borrowed).run(() => {
-      const folder = borrowed ? `/${borrowedTop}/${BorrowedFolder.way}` : currentHost().user.homeFolder;
-      return runTestScript(runCall, script.text, { timeoutMs: script.limitMs }, { name: script.name, folder, watcher });
-    });
-    return { output: stdout, failure: endless ?? failureOf(exitCode, failedAssert), missing };
-  } catch (error) {
-    if (!(error instanceof ScriptTimeout)) throw error;
-    return { output: error.stdout, failure: timeoutFailure(script), missing };
+  const exitCode = await computer.run(() => {
+    const folder = borrowed && `/${borrowedTop}/${BorrowedFolder.way}`;
+    const streams = { ...capturingStreams(new Uint8Array(), () => undefined), output, language: 'en' };
+    const session = testShell(runCall, output, { folder, watcher });
+    return runInTestShell(session, { ...script, args: script.args ?? [], setUp }, streams, limit);
+  });
+  if (limit.isReached) verdict.fail({ ...limitFailure(script, printed), place: watcher.placeOf(watcher.site) });
+  verdict.endScript(exitCode, watcher.ending);
+  if (borrowed?.failure) {
+    const { file, error } = borrowed.failure;
+    const message = shortErrorMessage(error);
+    verdict.failure = { reason: ['{0} cannot be copied into the temporary folder', file], message };
   }
+  return {
+    verdict,
+    output: verdict.isInSetUp ? printedBySetUp : printed,
+    notes: watcher.notes,
+    notesOnInput: watcher.notesOnInput,
+    usedFiles: borrowed?.copiedFiles ?? [],
+    hasSourced: (path) => watcher.sourcedFiles.has(path),
+  };
 };
+
+/** The options of `set` that a set-up does not pass on, because they would change what the script does. */
+const ownOptions = ['errexit', 'nounset', 'pipefail', 'xtrace'];
+
+/** Runs the set-up as `.` would. The script then begins in its own folder, and with its own options. */
+function setUpIn(setUp: SetUp, watcher: ShellWatcher, verdict: Verdict, printed: ScriptOutput, folder: string) {
+  const { paths } = currentHost();
+  const way = relativePath(paths, folder, setUp.absolutePath).replaceAll(paths.sep, '/');
+  const name = way.startsWith('../') ? way : `./${way}`;
+  watcher.shownFiles.set(name, setUp.path);
+  return async (context: Context): Promise<number> => {
+    const { state, runner } = context;
+    const before = { folder: state.folder, options: ownOptions.filter((option) => state.options.has(option)) };
+    const channels = new Map(context.channels).set(1, { sink: printed }).set(2, { sink: printed });
+    const own = { ...context, channels };
+    for (const option of ownOptions) state.options.delete(option);
+    const options = optionsInFirstLine(setUp.text);
+    const exitCode =
+      (options.length > 0 && (await runner.runWords(own, ['set', ...options]))) ||
+      (await runSourced(own, name, setUp.text));
+    if (exitCode !== 0) return exitCode;
+    verdict.endSetUp();
+    for (const option of ownOptions) state.options.delete(option);
+    for (const option of before.options) state.options.add(option);
+    state.folder = before.folder;
+    state.variables.export('PWD', shellPath(state.system, before.folder));
+    return verdict.failure ? 1 : 0;
+  };
+}

@@ -1,42 +1,60 @@
-import type { Message } from '../../../base/text/phrase';
+import type { Phrase } from '../../../base/text/phrase';
 import { unlessFailed } from '../../../base/unlessFailed';
-import { BorrowedFolder } from '../../../host/box/borrowedFolder';
 import { inScratchFolder } from '../../../host/files/scratchFolder';
-import { currentHost } from '../../../host/host';
 import { join } from '../../../host/paths';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { clusterFileIn, homeFolderName } from '../../../storage/locations/clusterPaths';
 import { KeptFile } from '../../../storage/store/keptFile';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { markAsSpare, type TestChoices } from '../../common/command/scripts/testedScript';
-import { rootFolderIn } from '../api/testComputer';
+import { maxOutputMegabytes, type ScriptOutput } from './scriptOutput';
+import type { Finding, Verdict } from './verdict';
 
 /** A script that runs with a cluster of its own. */
 export interface TestScript extends TestChoices {
   readonly text: string;
   /** The name of its file, without a folder. */
   readonly name: string;
+  /** As the user has named it. Default: `name`. */
+  readonly path?: string;
   /** The absolute path of the user's folder in which it starts. Without one, it starts in an empty folder. */
   readonly folder?: string;
   /** Real time. */
   readonly limitMs: number;
+  readonly args?: readonly string[];
+  /** It needs `folder`. */
+  readonly setUp?: SetUp | undefined;
+  /** That of its hints. Without one, it gets none. */
+  readonly language?: string;
+}
+
+/** The file of `--setup`. */
+export interface SetUp {
+  /** As the user has named it. */
+  readonly path: string;
+  readonly absolutePath: string;
+  readonly text: string;
 }
 
 /** How a script has ended. */
 export interface ScriptEnd {
-  /** Standard output and standard error, in their order. */
-  readonly output: string;
-  /** Undefined if the script has passed. */
-  readonly failure: Message | undefined;
-  /** What the built-in shell lacks for it. The other fields then mean nothing. */
-  readonly missing?: string | undefined;
+  readonly verdict: Verdict;
+  /** That of the set-up, if the script has not begun. */
+  readonly output: ScriptOutput;
+  /** Why the script may pass without doing its job. */
+  readonly notes: readonly Phrase[];
+  /** What the script may need from its caller, in case it fails or does nothing. */
+  readonly notesOnInput: readonly Phrase[];
+  /** The user's files that the script has used. */
+  readonly usedFiles: readonly string[];
+  /** Whether the script has read the file at this absolute path with `.`. */
+  readonly hasSourced: (path: string) => boolean;
 }
 
 /** The temporary folder of a script. */
 export interface ScriptPlace {
   readonly scratch: string;
   readonly keptFile: KeptFile;
-  readonly borrowed: BorrowedFolder | undefined;
 }
 
 export type ScriptShell = (context: CliContext, script: TestScript, place: ScriptPlace) => Promise<ScriptEnd>;
@@ -44,15 +62,10 @@ export type ScriptShell = (context: CliContext, script: TestScript, place: Scrip
 export interface ScriptResult<Facts> extends ScriptEnd {
   /** Undefined if the script has left no cluster. */
   readonly facts: Facts | undefined;
-  /** The user's files that the script has used. */
-  readonly usedFiles: readonly string[];
 }
 
-/** The name of the folder below `/` in which a script finds the user's files. */
-export const borrowedTop = 'test';
-
 /**
- * Runs a script in a temporary folder, where it finds a new cluster.
+ * Runs a script with a new cluster in a temporary folder.
  * @param inspect reads the cluster after the script's end
  */
 export function runScript<Facts>(
@@ -66,15 +79,10 @@ export function runScript<Facts>(
     const path = clusterFileIn(join(scratch, homeFolderName));
     await createSpareCluster(context, scratch, script);
     markAsSpare(path);
-    const top = join(rootFolderIn(scratch), borrowedTop);
-    const isHidden = (name: string) => name === homeFolderName;
-    const borrowed =
-      script.folder === undefined ? undefined : new BorrowedFolder(currentHost(), top, script.folder, isHidden);
     const keptFile = new KeptFile(path);
     try {
-      const end = await shell(context, script, { scratch, keptFile, borrowed });
-      const facts = unlessFailed(() => context.withCluster(path, (session) => session.read(inspect)));
-      return { ...end, facts, usedFiles: borrowed?.copiedFiles ?? [] };
+      const end = await shell(context, script, { scratch, keptFile });
+      return { ...end, facts: unlessFailed(() => context.withCluster(path, (session) => session.read(inspect))) };
     } finally {
       keptFile.close();
     }
@@ -96,13 +104,8 @@ async function createSpareCluster(context: CliContext, folder: string, { profile
     ]);
 }
 
-/** Why a script has failed that has ended by itself. @param failedAssert the place of the first one */
-export function failureOf(exitCode: number, failedAssert: string | undefined): Message | undefined {
-  if (failedAssert !== undefined) return ['an assert fails ({0})', failedAssert];
-  return exitCode === 0 ? undefined : ['exits with {0}', exitCode];
+/** Why a script fails that we have ended at one of its limits. */
+export function limitFailure({ limitMs }: TestScript, { isTooLong }: ScriptOutput): Finding {
+  if (isTooLong) return { reason: ['prints more than {0} MB', maxOutputMegabytes] };
+  return { reason: ['does not end within {0} s (see --timeout)', limitMs / 1000] };
 }
-
-export const timeoutFailure = ({ limitMs }: TestScript): Message => [
-  'does not end within {0} s (see --timeout)',
-  limitMs / 1000,
-];

@@ -3,6 +3,7 @@ import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { CliContext } from '../../common/command/context';
 import { inBuiltInShell } from './inBuiltInShell';
 import { runScript, type TestScript } from './scriptRun';
+import { type Finding, placeText } from './verdict';
 
 export interface ScriptTrial<Facts> {
   /** Why the script would fail as a test even after `--update`. */
@@ -24,7 +25,12 @@ export async function tryScript<Facts>(
   script: TestScript,
   inspect: (view: StoredCluster) => Facts,
 ): Promise<ScriptTrial<Facts>> {
-  const { failure, missing, facts, usedFiles } = await runScript(context, script, inBuiltInShell, inspect);
-  const lack = missing === undefined ? undefined : (['it needs {0}, which the shell of a lab lacks', missing] as const);
-  return { failure: lack ?? failure, errors: [], facts, usedFiles };
+  const { verdict, facts, usedFiles } = await runScript(context, script, inBuiltInShell, inspect);
+  const errors = verdict.errors.map(({ name }) => name).sort();
+  return { failure: verdict.failure && inOneLine(verdict.failure), errors, facts, usedFiles };
+}
+
+function inOneLine({ reason, place, message }: Finding): Phrase {
+  const located: Phrase = place ? ['{0} ({1})', reason, placeText(place)] : reason;
+  return message === undefined ? located : ['{0}: {1}', located, message];
 }

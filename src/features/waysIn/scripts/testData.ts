@@ -1,25 +1,49 @@
-import { english } from '../../../base/text/phrase';
+import { english, type Phrase } from '../../../base/text/phrase';
+import { callersOf, mainFindingOf, nameWithLine, notesOn, reportOf, withVisibleBytes } from './failureReport';
 import type { TestResult } from './testResult';
+import { type Finding, placeText } from './verdict';
 
 /** A result for `--format json`, with English sentences. */
 export function resultData(result: TestResult) {
-  const { path, failure, details, isDifference, golden, isUpdated, neededBashFor, profile, seed, runs } = result;
+  const { path, failure, errors = [], diff = [], lastOutput = [], golden, isUpdated, profile, seed, runs } = result;
   return {
     file: path,
     passed: failure === undefined,
-    reason: failure === undefined ? null : english(failure),
+    reason: failure === undefined ? null : english(failure.reason),
+    failure: failure === undefined ? null : findingData(mainFindingOf(result)),
+    errors: errors.map((error) => ({
+      name: error.name,
+      expected: error.isExpected || isUpdated === true,
+      ...findingData(error),
+    })),
+    notes: notesOn(result).map(english),
     golden: golden ?? null,
     updated: isUpdated === true,
-    shell: neededBashFor === undefined ? 'built-in' : 'bash',
-    neededBashFor: neededBashFor ?? null,
+    shell: result.isInBash ? 'bash' : 'built-in',
     profile: profile ?? null,
     // A seed may be too big for a number of JSON.
     seed: seed?.toString() ?? null,
     runs,
-    diff: isDifference ? details : [],
-    lastOutput: isDifference ? [] : details,
+    diff: diff.flatMap(({ place, lines }) => [
+      ...(place ? [`  ${placeText(place)}: $ ${place.command}`] : []),
+      ...lines.map(withVisibleBytes),
+    ]),
+    lastOutput: lastOutput.map(withVisibleBytes),
     realMs: Math.round(result.realMs),
     clusterMs: result.clusterMs,
+  };
+}
+
+function findingData({ place, message, hint, clusterProblem }: Finding) {
+  const textOf = (phrase: Phrase | undefined) => (phrase === undefined ? null : english(phrase));
+  return {
+    file: place?.file ?? null,
+    line: place?.line ?? null,
+    command: place?.command ?? null,
+    calledFrom: place ? callersOf(place).map(placeText) : [],
+    error: textOf(message),
+    hint: textOf(hint),
+    cluster: textOf(clusterProblem),
   };
 }
 
@@ -50,10 +74,21 @@ export function junitXml(results: readonly TestResult[]): string {
   ].join('\n');
 }
 
-function testCase({ path, profile, seed, failure, details, realMs }: TestResult): string {
+function testCase(result: TestResult): string {
+  const { path, profile, seed, failure, realMs } = result;
   const name = xmlText(profile ? `${path} (${profile})` : path);
-  const start = `    <testcase name="${name}" classname="${xmlText(path)}" time="${seconds(realMs)}"`;
+  // Jenkins takes what follows the last dot for the class, and the rest for its package.
+  const className = xmlText(
+    path
+      .replace(/\.\w+$/, '')
+      .replaceAll('.', '_')
+      .replace(/[\\/]+/g, '.')
+      .replace(/^\./, ''),
+  );
+  const start = `    <testcase name="${name}" classname="${className}" time="${seconds(realMs)}"`;
   if (failure === undefined) return `${start}/>`;
-  const message = xmlText(english(failure) + (seed === undefined ? '' : ` (--seed ${seed})`));
-  return `${start}>\n      <failure message="${message}">${xmlText(details.join('\n'))}</failure>\n    </testcase>`;
+  const message = english(failure.reason) + (seed === undefined ? '' : ` (--seed ${seed})`);
+  // GitLab shows only the body.
+  const body = [`${nameWithLine(result)}: ${message}`, ...reportOf(result, english).map(({ text }) => text)].join('\n');
+  return `${start}>\n      <failure message="${xmlText(message)}">${xmlText(body)}</failure>\n    </testcase>`;
 }

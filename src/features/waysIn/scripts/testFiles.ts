@@ -7,7 +7,12 @@ import { CliRefusal } from '../../common/command/context';
 
 export const isMarkdown = (path: string): boolean => /\.(?:md|markdown)$/i.test(path);
 
-export const goldenFileOf = (script: string): string => `${script.replace(/\.sh$/, '')}.golden`;
+const statusOf = (path: string) => unlessFailed(() => fileSystem().status(pathToOpen(path)));
+
+export const isFolder = (path: string): boolean => statusOf(path)?.isDirectory() === true;
+
+/** macOS and editors leave files such as ._crash.sh. */
+const isScriptName = (name: string): boolean => /^[^.].*\.sh$/s.test(name);
 
 /** The named files, and the scripts of the named folders. @throws CliRefusal if a path gives none */
 export function testFilesOf(paths: readonly string[]): readonly string[] {
@@ -16,19 +21,36 @@ export function testFilesOf(paths: readonly string[]): readonly string[] {
 }
 
 function filesAt(path: string): readonly string[] {
-  const files = fileSystem();
-  const statusOf = (each: string) => unlessFailed(() => files.status(pathToOpen(each)));
-  const status = statusOf(path);
-  if (!status) throw new CliRefusal(['There is no file or folder {0}', path]);
+  if (!statusOf(path)) throw new CliRefusal(['There is no file or folder {0}', path]);
   if (path.endsWith('.golden')) throw new CliRefusal(['{0} is the output of a test. Name its script instead', path]);
-  if (!status.isDirectory()) return [path];
-  // macOS and editors leave files such as ._crash.sh.
-  const scripts = withFileErrors(path, 'read', () => files.list(pathToOpen(path)))
-    .filter((name) => /^[^.].*\.sh$/s.test(name))
+  if (!isFolder(path)) return [path];
+  const scripts = withFileErrors(path, 'read', () => fileSystem().list(pathToOpen(path)))
+    .filter(isScriptName)
     .toSorted()
     .map((name) => join(path, name))
-    .filter((each) => !statusOf(each)?.isDirectory());
+    .filter((each) => !isFolder(each));
   if (scripts.length === 0)
     throw new CliRefusal(['{0} has no file that ends in .sh. Its subfolders are not searched', path]);
   return scripts;
+}
+
+/** The search for scripts ends after this many entries, so that it stays quick in a big project. */
+const maxSearchedEntries = 20_000;
+
+/** The scripts in the named folders and below them. Hidden folders, node_modules and links to folders are skipped. */
+export function scriptsBelow(paths: readonly string[]): readonly string[] {
+  const scripts = new Map<string, string>();
+  const folders = paths.filter(isFolder);
+  let entryCount = 0;
+  for (const folder of folders) {
+    const names = unlessFailed(() => fileSystem().list(pathToOpen(folder))) ?? [];
+    for (const name of names.toSorted()) {
+      if (++entryCount > maxSearchedEntries) return [...scripts.values()];
+      if (name.startsWith('.') || name === 'node_modules') continue;
+      const path = join(folder, name);
+      if (unlessFailed(() => fileSystem().entryIfExists(pathToOpen(path)))?.isDirectory()) folders.push(path);
+      else if (isScriptName(name) && !isFolder(path)) scripts.set(absolutePath(path), path);
+    }
+  }
+  return [...scripts.values()];
 }

@@ -1,28 +1,25 @@
-import type { ProfileId } from '../../../base/profiles/profile';
-import type { Message } from '../../../base/text/phrase';
-import { lenientText, userText } from '../../../base/text/userText';
-import { currentHost, fileSystem } from '../../../host/host';
+import type { Phrase } from '../../../base/text/phrase';
+import { userText } from '../../../base/text/userText';
 import { basename, dirname } from '../../../host/paths';
-import { absolutePath, pathToOpen } from '../../../host/process/commandState';
+import { absolutePath } from '../../../host/process/commandState';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
+import { isInternalTopic } from '../../../sim/model/topicNames';
 import { parseStoredPlan } from '../../../storage/files/createCluster';
 import { fileBytes } from '../../common/command/arguments/fileBytes';
 import { writeUserFile } from '../../common/command/arguments/outputFile';
 import type { CliContext } from '../../common/command/context';
-import { differingLines, withLineEnd } from '../../course/labs/running/runBlocks';
+import { errorsHeading, type Golden, goldenBytes, goldenFileOf, outputText, readGolden } from './goldenFile';
 import { inBash } from './inBash';
 import { inBuiltInShell } from './inBuiltInShell';
-import { runScript, type ScriptResult, type TestScript } from './scriptRun';
-import { goldenFileOf } from './testFiles';
-import type { TestResult } from './testResult';
+import { type DiffPart, outputDiff } from './outputDiff';
+import { runScript, type ScriptEnd, type ScriptResult, type TestScript } from './scriptRun';
+import type { PendingResult } from './testResult';
 
-export interface ScriptOptions {
-  readonly profile: ProfileId | undefined;
+export interface ScriptOptions extends Pick<TestScript, 'profile' | 'limitMs' | 'args' | 'setUp' | 'language'> {
   /** Each one gives a run, until one fails. Undefined leaves the seed to the script. */
   readonly seeds: Iterable<bigint | undefined>;
-  readonly usesGolden: boolean;
   readonly update: boolean;
-  readonly limitMs: number;
+  readonly isInBash: boolean;
   /** It is called before each run. */
   readonly reportProgress: (seed: bigint | undefined) => void;
 }
@@ -33,82 +30,92 @@ const maxShownLength = 500;
 
 /** @throws UnknownEncoding, ClusterFileError */
 export function readScript(path: string, limitMs: number): TestScript {
-  return { text: userText(fileBytes(path), path), name: basename(path), folder: dirname(absolutePath(path)), limitMs };
+  const text = userText(fileBytes(path), path);
+  return { text, path, name: basename(path), folder: dirname(absolutePath(path)), limitMs };
 }
 
-export async function testOneScript(
-  context: CliContext,
-  path: string,
-  options: ScriptOptions,
-): Promise<Omit<TestResult, 'realMs'>> {
-  const { profile } = options;
-  const script = readScript(path, options.limitMs);
-  let result: Omit<TestResult, 'realMs'> = {
-    path,
-    profile,
-    failure: undefined,
-    details: [],
-    isDifference: false,
-    runs: 0,
-    clusterMs: 0,
-  };
-  for (const seed of options.seeds) {
-    options.reportProgress(seed);
-    const { output, failure, facts = 0, missing } = await runInAnyShell(context, { ...script, profile, seed });
-    const neededBashFor = missing ?? result.neededBashFor;
-    result = { ...result, seed, failure, neededBashFor, runs: result.runs + 1, clusterMs: result.clusterMs + facts };
-    if (failure) return { ...result, details: lastLinesOf(output) };
-    if (options.usesGolden) return { ...result, ...judgeOutput(context, goldenFileOf(path), output, options.update) };
+export async function testOneScript(context: CliContext, path: string, options: ScriptOptions): Promise<PendingResult> {
+  const { seeds, update, isInBash, reportProgress, ...choices } = options;
+  const { profile } = choices;
+  const script = { ...readScript(path, choices.limitMs), ...choices };
+  const golden = goldenFileOf(path, profile);
+  const saved = readGolden(golden);
+  const expectedErrors = (saved ?? (profile && readGolden(goldenFileOf(path))))?.errors ?? [];
+  let result: PendingResult = { path, failure: undefined, isInBash, runs: 0, clusterMs: 0 };
+  for (const seed of seeds) {
+    reportProgress(seed);
+    const end = await runScript(context, { ...script, seed }, isInBash ? inBash : inBuiltInShell, factsOf);
+    const { verdict, hasSourced } = end;
+    const errors = verdict.errors.map((error) => ({ ...error, isExpected: expectedErrors.includes(error.name) }));
+    const unexpected = update ? undefined : errors.find(({ isExpected }) => !isExpected);
+    const notes = notesOf(end, script, (unexpected ?? verdict.failure) !== undefined);
+    const totals = { runs: result.runs + 1, clusterMs: result.clusterMs + (end.facts?.clusterMs ?? 0) };
+    result = {
+      ...result,
+      ...totals,
+      profile,
+      seed,
+      errors,
+      notes,
+      hasSourced,
+      hasNoCalls: !verdict.hasCalledUs,
+    };
+    if (verdict.failure)
+      return { ...result, failure: verdict.failure, lastFailed: verdict.lastFailed, lastOutput: lastLinesOf(end) };
+    if (unexpected)
+      return { ...result, failure: unexpected, isAcceptable: seed === undefined, lastOutput: lastLinesOf(end) };
+    // Another seed gives other ids and placements, so only the list of errors holds for it.
+    if (seed !== undefined || (!saved && !update)) continue;
+    const actual = { output: outputText(end.output.bytes), errors: errors.map(({ name }) => name).sort() };
+    const diff = saved && diffOf(saved, actual, end);
+    if (diff?.length === 0) return { ...result, golden };
+    if (update)
+      return {
+        ...result,
+        golden,
+        isUpdated: true,
+        save: () => writeUserFile(context, golden, goldenBytes(actual), 'kafka-lab'),
+      };
+    return {
+      ...result,
+      golden,
+      diff: diff!,
+      isAcceptable: true,
+      failure: { reason: ['differs from {0}', golden], place: diff![0]!.place },
+    };
   }
   return result;
 }
 
-const clusterTimeOf = (view: StoredCluster): number => view.nowMs - parseStoredPlan(view.meta('made')!).startMs;
-
-async function runInAnyShell(context: CliContext, script: TestScript): Promise<ScriptResult<number>> {
-  const first = await runScript(context, script, inBuiltInShell, clusterTimeOf);
-  const { missing } = first;
-  if (missing === undefined) return first;
-  if (currentHost().shell.startsPrograms)
-    return { ...(await runScript(context, script, inBash, clusterTimeOf)), missing };
-  const failure: Message = ['needs bash for {0}, and this computer has none', missing];
-  return { ...first, output: '', failure, missing: undefined };
+function notesOf(end: ScriptResult<Facts>, { setUp }: TestScript, hasFailed: boolean): readonly Phrase[] {
+  const { verdict, facts } = end;
+  const notes = [...end.notes, ...(hasFailed || !verdict.hasCalledUs ? end.notesOnInput : [])];
+  if (hasFailed && verdict.errors.length > 0 && !setUp && facts?.hasTopics === false)
+    notes.push(['Note: a test begins without topics. Create them in a script for --setup FILE.']);
+  return notes;
 }
 
-function lastLinesOf(output: string): readonly string[] {
-  const lines = output.trimEnd().split(/\r?\n/).slice(-shownOutputLines);
+interface Facts {
+  readonly clusterMs: number;
+  readonly hasTopics: boolean;
+}
+
+function factsOf(view: StoredCluster): Facts {
+  const hasTopics = view.topics().some(({ name }) => !isInternalTopic(name));
+  return { clusterMs: view.nowMs - parseStoredPlan(view.meta('made')!).startMs, hasTopics };
+}
+
+function lastLinesOf({ output }: ScriptEnd): readonly string[] {
+  const lines = outputText(output.bytes.subarray(-100_000)).trimEnd().split('\n').slice(-shownOutputLines);
   return lines.join('') === '' ? [] : lines.map((line) => line.slice(0, maxShownLength));
 }
 
-function judgeOutput(context: CliContext, golden: string, output: string, update: boolean): Partial<TestResult> {
-  // Git may give the golden file and the script's own data other line ends.
-  const actual = withLineEnd(output.replace(/\r+\n/g, '\n'));
-  const exists = fileSystem().exists(pathToOpen(golden));
-  const expected = exists ? withLineEnd(lenientText(fileBytes(golden))) : undefined;
-  if (expected === actual.replace(/^\ufeff+/, '')) return { golden };
-  if (update) {
-    writeUserFile(context, golden, actual, 'kafka-lab');
-    return { golden, isUpdated: true };
-  }
-  if (expected === undefined) return {};
-  return { golden, failure: ['differs from {0}', golden], details: shortDiff(expected, actual), isDifference: true };
-}
-
-const contextLines = 2;
-/** The time of a diff grows with the square of its length. */
-const maxComparedLines = 2000;
-
-/** The changed lines, with a few equal ones around them. */
-function shortDiff(expected: string, actual: string): readonly string[] {
-  const [before, after] = [expected.split(/^/m), actual.split(/^/m)];
-  const firstChange = before.findIndex((line, at) => line !== after[at]);
-  const start = Math.max(0, (firstChange < 0 ? before.length : firstChange) - contextLines);
-  const partOf = (lines: readonly string[]) => lines.slice(start, start + maxComparedLines).join('');
-  const lines = differingLines(partOf(before), partOf(after));
-  const isShown = (at: number) =>
-    lines.slice(Math.max(0, at - contextLines), at + contextLines + 1).some((line) => !line.startsWith(' '));
-  return lines.flatMap((line, at) => {
-    if (isShown(at)) return [line];
-    return isShown(at - 1) ? ['  ...'] : [];
-  });
+/** An expected error that no longer happens is a difference too, because it would excuse a later one. */
+function diffOf(saved: Golden, actual: Golden, { output }: ScriptEnd): readonly DiffPart[] {
+  const lines = [
+    ...saved.errors.filter((name) => !actual.errors.includes(name)).map((name) => `- ${name}`),
+    ...actual.errors.filter((name) => !saved.errors.includes(name)).map((name) => `+ ${name}`),
+  ];
+  const ofErrors = lines.length > 0 ? [{ lines: [`  ${errorsHeading.trimEnd()}`, ...lines] }] : [];
+  return [...outputDiff(saved.output, actual.output, output.marks), ...ofErrors];
 }

@@ -1,18 +1,29 @@
-import { displayWidth, padEnd } from '../../../base/text/columns';
+import { displayWidth, padEnd, wrapCommand } from '../../../base/text/columns';
 import { durationPhrase, secondsPhrase } from '../../../base/text/durations';
+import { fitLine } from '../../../base/text/fitLine';
+import type { Sentence } from '../../../base/text/korean/sentences';
 import type { Paint } from '../../../base/text/paint';
 import { joinPhrases, type Phrase } from '../../../base/text/phrase';
 import { withoutTabs } from '../../../base/text/tabs';
 import type { CliContext } from '../../common/command/context';
 import { suggestedCommand } from '../../common/command/hints/suggestedCommand';
-import { localized } from '../../common/command/language';
+import { localized, userTranslator } from '../../common/command/language';
 import { printCode, printWrapped } from '../../common/command/printing/output';
 import { differenceLine } from '../../course/labs/commands/differenceLine';
+import { nameWithLine, notesOn, type ReportLine, reportOf } from './failureReport';
+import { isMarkdown } from './testFiles';
 import type { TestResult } from './testResult';
 
 type TestCase = Pick<TestResult, 'path' | 'profile'>;
 
-const maxDiffLines = 40;
+/** The options that a suggested command must repeat. */
+interface RepeatedOptions {
+  readonly shell?: boolean;
+  readonly setup?: string;
+  readonly args: readonly string[];
+}
+
+const indent = '    ';
 /** A longer name does not widen the column for the others. */
 const maxNameWidth = 40;
 const maxSuggestions = 3;
@@ -27,6 +38,7 @@ export class TestPrinter {
     private readonly context: CliContext,
     private readonly paint: Paint,
     cases: readonly TestCase[],
+    private readonly options: RepeatedOptions,
   ) {
     const widths = cases.map(({ path }) => displayWidth(path));
     this.profileWidth = cases.reduce((most, { profile = '' }) => Math.max(most, profile.length), 0);
@@ -35,21 +47,33 @@ export class TestPrinter {
 
   printResult(result: TestResult): void {
     const { context, paint } = this;
-    const { path, profile, failure, details, isDifference } = result;
-    const name = padEnd(path, this.nameWidth) + (profile ? `  ${profile.padEnd(this.profileWidth)}` : '');
+    const { profile, failure } = result;
+    const name =
+      padEnd(nameWithLine(result), this.nameWidth) + (profile ? `  ${profile.padEnd(this.profileWidth)}` : '');
     const verdict = failure ? paint.bad('FAIL') : `${paint.good('ok')}  `;
-    printCode(context, `${verdict}  ${name}  ${localized(context, joinPhrases(remarksOn(result), '{0}, {1}')!)}`);
-    this.isAfterBlankLine = details.length > 0;
-    if (details.length === 0) return;
-    context.out('');
-    for (const line of details.slice(0, maxDiffLines))
-      printCode(context, isDifference ? differenceLine(line, paint) : `    ${withoutTabs(line)}`);
-    if (details.length > maxDiffLines)
-      context.out(`    ${localized(context, ['The diff has {0} more lines.', details.length - maxDiffLines])}`);
-    context.out('');
+    context.out(`${verdict}  ${name}  ${localized(context, joinPhrases(remarksOn(result), '{0}, {1}')!)}`);
+    const report = reportOf(result, userTranslator(context));
+    for (const line of report) this.printReportLine(line);
+    for (const note of notesOn(result)) this.printReportLine({ kind: 'context', text: localized(context, note) });
+    this.isAfterBlankLine = report.length > 0;
+    if (this.isAfterBlankLine) context.out('');
   }
 
-  printSummary(results: readonly TestResult[]): void {
+  private printReportLine({ kind, text }: ReportLine): void {
+    const { context, paint } = this;
+    const width = (context.columns ?? Number.POSITIVE_INFINITY) - indent.length;
+    if (text === '' && kind === 'text') context.out('');
+    else if (kind === 'diff') printCode(context, differenceLine(text, paint));
+    else if (kind === 'command')
+      for (const row of wrapCommand(withoutTabs(text), width)) printCode(context, indent + row);
+    else if (kind === 'output') printCode(context, indent + withoutTabs(text));
+    else
+      for (const row of fitLine(withoutTabs(text), Number.isFinite(width) ? width : undefined))
+        printCode(context, indent + (kind === 'context' ? paint.faint(row) : row));
+  }
+
+  /** @param leftOut the scripts of subfolders */
+  printSummary(results: readonly TestResult[], leftOut: readonly string[]): void {
     const { context } = this;
     const failed = results.filter(({ failure }) => failure);
     const sumOf = (field: 'realMs' | 'clusterMs') => results.reduce((sum, result) => sum + result[field], 0);
@@ -61,29 +85,49 @@ export class TestPrinter {
       context,
       hasWaited ? ['{0}, with {1} of cluster time', counts, durationPhrase(sumOf('clusterMs'))] : counts,
     );
-    const toUpdate = failed.filter(({ isDifference }) => isDifference);
-    if (toUpdate.length > 0) this.suggest('Accept the new output: {0}', [...pathsOf(toUpdate), '--update']);
+    if (leftOut.length > 0) printWrapped(context, leftOutNote(leftOut));
+    if (this.options.shell && results.some(({ path }) => !isMarkdown(path)))
+      printWrapped(context, ["With --shell, only kafka-lab, Kafka's tools and the script's exit code are judged."]);
+    const toUpdate = failed.filter(({ isAcceptable }) => isAcceptable);
+    const paths = [...new Set(toUpdate.map(({ path }) => path))];
+    const profiles = [...new Set(toUpdate.flatMap(({ profile }) => (profile ? [profile] : [])))];
+    const sentence = toUpdate.some(({ diff }) => !diff)
+      ? 'If these errors are on purpose, save them: {0}'
+      : 'Accept the new output: {0}';
+    if (paths.length > 0)
+      this.suggest(sentence, paths.length > maxSuggestions ? ['PATH'] : paths, profiles, ['--update']);
     for (const { path, profile, seed } of failed.filter((each) => each.seed !== undefined).slice(0, maxSuggestions))
-      this.suggest('Repeat the failure: {0}', [path, ...(profile ? ['--profile', profile] : []), '--seed', `${seed}`]);
+      this.suggest('Repeat the failure: {0}', [path], profile ? [profile] : [], ['--seed', `${seed}`]);
   }
 
-  private suggest(sentence: 'Accept the new output: {0}' | 'Repeat the failure: {0}', words: readonly string[]): void {
-    printWrapped(this.context, [sentence, suggestedCommand(['kafka-lab', 'test', ...words])]);
+  private suggest(
+    sentence: Sentence,
+    paths: readonly string[],
+    profiles: readonly string[],
+    words: readonly string[],
+  ): void {
+    const { shell, setup, args } = this.options;
+    const command = [
+      ...['kafka-lab', 'test', ...paths],
+      ...(shell ? ['--shell'] : []),
+      ...(setup === undefined ? [] : ['--setup', setup]),
+      ...profiles.flatMap((profile) => ['--profile', profile]),
+      ...words,
+      ...(args.length > 0 ? ['--', ...args] : []),
+    ];
+    printWrapped(this.context, [sentence, suggestedCommand(command)]);
   }
 }
 
-function pathsOf(results: readonly TestResult[]): readonly string[] {
-  return results.length > maxSuggestions ? ['PATH'] : results.map(({ path }) => path);
+export function leftOutNote(scripts: readonly string[]): Phrase {
+  return ['Scripts of subfolders that have not run: {0}, such as {1}', scripts.length, scripts[0]!];
 }
 
 function remarksOn(result: TestResult): readonly Phrase[] {
-  const { failure, seed, profile, runs, golden, isUpdated, neededBashFor } = result;
-  const remarks: Phrase[] = [failure ?? secondsPhrase(result.realMs)];
+  const { failure, seed, runs, golden, isUpdated } = result;
+  const remarks: Phrase[] = [failure?.reason ?? secondsPhrase(result.realMs)];
   if (seed !== undefined) remarks.push(failure || runs === 1 ? ['seed {0}', `${seed}`] : ['{0} seeds', runs]);
   if (isUpdated) remarks.push(['wrote {0}', golden!]);
-  const isVaried = seed !== undefined || profile !== undefined;
-  if (!failure && golden === undefined)
-    remarks.push(isVaried ? ['by its exit code'] : ['by its exit code (no golden file)']);
-  if (neededBashFor !== undefined) remarks.push(['in bash because of {0}', neededBashFor]);
+  if (!failure && golden === undefined && seed === undefined) remarks.push(['no golden file']);
   return remarks;
 }

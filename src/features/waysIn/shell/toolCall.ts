@@ -98,6 +98,7 @@ export function shellTools(context: CliContext): PromptTools {
       return expectsCompose;
     },
     disks: shellDisks,
+    servers: async (output) => (await import('../../common/command/scripts/shellServers')).shellServers(output),
     clock: currentHost().isInstalled ? shellClocks.user : shellClocks.page,
   };
 }

@@ -8,6 +8,7 @@ import { justBash, utilityNames } from '../justBash';
 import { runText } from '../parse';
 import { rootedPath } from '../shellPaths';
 import { runToEnd, subshellOf } from '../subshell';
+import { noteObstacle } from '../watching';
 import { fileDates } from './fileDates';
 import { filters } from './filters';
 import { callOf, type Outcome } from './gnu';
@@ -116,6 +117,9 @@ async function execute(
   try {
     const result = await program(name).execute(words, programContext as ResolvedCommandContext);
     context.task.throwIfSignalled();
+    // just-bash has no other sign for an option that it lacks.
+    if (result.exitCode !== 0 && /: (?:invalid|unrecognized) option|this shell/.test(result.stderr))
+      noteObstacle(context, { kind: 'limit', message: result.stderr.split('\n')[0]! });
     const isBytes = result.stdoutKind === 'bytes' || (!result.stdoutKind && result.stdoutEncoding === 'binary');
     const output = toBytes(result.stdout, isBytes || isBinary ? 'latin1' : 'utf8');
     return lacksInput ? undefined : { output, errors: result.stderr, exitCode: result.exitCode };

@@ -1,5 +1,5 @@
 import { type Command, type Context, printLines } from '../context';
-import { CommandError, Unsupported, usageExitCode } from '../errors';
+import { CommandError, ShellLimit, Unsupported, usageExitCode } from '../errors';
 import { shellPath } from '../shellPaths';
 import { parseOptions } from './options';
 
@@ -7,7 +7,7 @@ const dirs: Command = (context, args) => {
   const { state } = context;
   const { options, operands } = parseOptions(args, 'clpv');
   if (operands[0]?.startsWith('+')) throw new Unsupported(`dirs ${operands[0]}`);
-  if (operands.length > 0) throw new CommandError(`${operands[0]}: invalid option`, usageExitCode);
+  if (operands.length > 0) throw new ShellLimit(`${operands[0]}: invalid option`, usageExitCode);
   if (options.has('c')) {
     state.pushedFolders = [];
     return 0;

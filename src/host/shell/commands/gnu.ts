@@ -1,5 +1,5 @@
 import { toBytes, toText } from '../../../base/bytes';
-import { CommandError, usageExitCode } from '../errors';
+import { ShellLimit, usageExitCode } from '../errors';
 import { orInput } from '../text/lines';
 import { escapedCharacter } from '../text/patterns';
 import { parseGnuOptions } from './options';
@@ -30,12 +30,12 @@ function withOutput(change: (text: string) => string): (outcome: Outcome) => Out
 function expr(args: readonly string[]): Call {
   const isOperand = (index: number) => [args[index - 1], args[index + 1]].some((word) => /^[-+*/%]$/.test(word ?? ''));
   if (args.some((word, index) => isOperand(index) && !/^(?:-?\d{1,15}|[()])$/.test(word)))
-    throw new CommandError('this shell calculates only with whole numbers of at most 15 digits. Use bc', usageExitCode);
+    throw new ShellLimit('this shell calculates only with whole numbers of at most 15 digits. Use bc', usageExitCode);
   if (args.includes(':') || args.includes('match'))
-    throw new CommandError('this shell has no patterns here. Use sed', usageExitCode);
+    throw new ShellLimit('this shell has no patterns here. Use sed', usageExitCode);
   const correct = (outcome: Outcome) => {
     if (args.includes('*') && !Number.isSafeInteger(Number(toText(outcome.output))))
-      throw new CommandError('the result is too big for this shell. Use bc', usageExitCode);
+      throw new ShellLimit('the result is too big for this shell. Use bc', usageExitCode);
     return outcome;
   };
   return { args, correct };
@@ -64,7 +64,7 @@ function nl(args: readonly string[]): Call {
 /** just-bash prints a format that it does not know as it is. */
 function stat(args: readonly string[]): Call {
   const unknown = /%[^aAFns]/.exec(parseGnuOptions(args, 'c:').options.get('c') ?? '')?.[0];
-  if (unknown) throw new CommandError(`this shell does not have the format ${unknown}`, usageExitCode);
+  if (unknown) throw new ShellLimit(`this shell does not have the format ${unknown}`, usageExitCode);
   return { args };
 }
 

@@ -2,7 +2,7 @@ import { dataView, toBytes, toText } from '../../../base/bytes';
 import { readPackageFile } from '../../files/packageFile';
 import type { SystemError } from '../../interfaces/files';
 import { Collector } from '../channels';
-import { CommandError, usageExitCode } from '../errors';
+import { CommandError, ShellLimit, usageExitCode } from '../errors';
 import { withinTimeLimit } from '../timeLimit';
 
 // The package jq-wasm has the real jq as WebAssembly. Its own way to call jq trims the output, and has no files and no
@@ -50,7 +50,7 @@ const maxArgumentBytes = 1 << 19;
 /** The exit code of a program that has called `abort`. */
 const crashExitCode = 134;
 
-const outOfMemory = () => new CommandError('this filter needs more memory than jq has in this shell', crashExitCode);
+const outOfMemory = () => new ShellLimit('this filter needs more memory than jq has in this shell', crashExitCode);
 
 /** What jq sees of its surroundings. */
 export interface JqCall {

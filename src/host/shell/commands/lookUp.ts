@@ -25,6 +25,7 @@ function meaningsOf(context: Context, name: string): Meaning[] {
   if (definition) add('function', `a function\n${functionText(definition)}`);
   if (runner.isBuiltin(name)) add('builtin', 'a shell builtin');
   if (path !== undefined) add('file', path, path);
+  if (meanings.length === 0) context.session.watcher?.noteAbsentProgram(name);
   return meanings;
 }
 

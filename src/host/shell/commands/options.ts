@@ -1,4 +1,4 @@
-import { CommandError, usageExitCode } from '../errors';
+import { CommandError, ShellLimit, usageExitCode } from '../errors';
 
 /** The options by letter, and the other words. An option without a value has ''. */
 export interface Arguments {
@@ -71,7 +71,7 @@ function takeOptions(words: string[], letters: string, longNames: LongNames): [s
     return [rule.replaceAll(':', ''), value];
   };
   if (word === '--help')
-    throw new CommandError(`options in this shell: ${rules.map(([letter]) => `-${letter}`).join(' ')}`, usageExitCode);
+    throw new ShellLimit(`options in this shell: ${rules.map(([letter]) => `-${letter}`).join(' ')}`, usageExitCode);
   const [, longName, longValue] = /^--([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
   if (longName !== undefined) {
     if (!Object.hasOwn(longNames, longName)) throw invalid(word);
@@ -87,7 +87,7 @@ function takeOptions(words: string[], letters: string, longNames: LongNames): [s
   return options;
 }
 
-const invalid = (option: string): CommandError => new CommandError(`${option}: invalid option`, usageExitCode);
+const invalid = (option: string): CommandError => new ShellLimit(`${option}: invalid option`, usageExitCode);
 
 const unitMs: Readonly<Record<string, number>> = { '': 1000, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 

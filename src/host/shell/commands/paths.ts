@@ -1,5 +1,5 @@
 import { type Command, printLines } from '../context';
-import { CommandError, onFile } from '../errors';
+import { CannotRun, CommandError, onFile } from '../errors';
 import { randomOf } from '../random';
 import { hostPath, shellPath, toolArgument } from '../shellPaths';
 import { VisibleFiles } from '../visibleFiles';
@@ -16,7 +16,7 @@ const cd: Command = (context, args) => {
   const path = hostPath(state, name);
   const simulated = new VisibleFiles(context).simulatedStatus(path);
   if (simulated?.isDirectory() && !session.tools.disks?.(session.own.streams.output).canBeEntered)
-    throw new CommandError(`${name}: this shell cannot enter a folder on a simulated disk. Use: ls ${name}`);
+    throw new CannotRun(`${name}: this shell cannot enter a folder on a simulated disk. Use: ls ${name}`);
   if (!(simulated ?? onFile(name, () => system.files.status(path))).isDirectory())
     throw new CommandError(`${name}: Not a directory`);
   variables.export('OLDPWD', shellPath(system, state.folder));

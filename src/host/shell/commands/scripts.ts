@@ -7,12 +7,13 @@ import { notFoundExitCode } from '../../process/exitCodes';
 import { runCall } from '../calls';
 import { isTerminal, readWholeFile } from '../channels';
 import { type Command, type Context, calledContext, readAll } from '../context';
-import { CommandError, onFile, Unsupported, usageExitCode } from '../errors';
+import { CannotRun, CommandError, onFile, ShellLimit, Unsupported, usageExitCode } from '../errors';
 import { runText } from '../parse';
 import { deviceOf } from '../redirections';
 import { hasFolder, hostPath, searchFolders } from '../shellPaths';
 import { beginScript, newState, type ShellState } from '../shellState';
 import { runToEnd } from '../subshell';
+import { calledWatch } from '../watching';
 import { parseOptions } from './options';
 import { applyOptions } from './settings';
 
@@ -61,18 +62,19 @@ function newShell(caller: Context, name: string): Context {
     state.exportedFunctions.add(each);
   }
   const channels = new Map(caller.channels);
-  const { task, process, session, runner, scratchFiles, callDepth, failures } = calledContext(caller, name);
-  return { state, channels, task, process, session, runner, scratchFiles, callDepth, failures, loopDepth: 0 };
+  const { task, process, session, runner, scratchFiles, callDepth } = calledContext(caller, name);
+  const watch = caller.watch && { ...caller.watch, caller: caller.watch.site };
+  return { state, channels, task, process, session, runner, scratchFiles, callDepth, watch, loopDepth: 0 };
 }
 
 /** Runs `./script.sh`. The file needs no permission to execute, because Windows has none. @throws CommandError */
 export async function runScriptFile(context: Context, name: string, args: readonly string[]): Promise<number> {
   const { files } = context.state.system;
   const path = hostPath(context.state, name);
-  if (!files.exists(path)) throw new CommandError(`${name}: No such file or directory`, notFoundExitCode);
+  if (!files.exists(path)) throw new CannotRun(`${name}: No such file or directory`, notFoundExitCode);
   if (!isScript(files, path)) {
-    const reason = files.status(path).isDirectory() ? 'Is a directory' : 'this shell runs only scripts for bash';
-    throw new CommandError(`${name}: ${reason}`, cannotExecuteExitCode);
+    if (files.status(path).isDirectory()) throw new CannotRun(`${name}: Is a directory`, cannotExecuteExitCode);
+    throw new ShellLimit(`${name}: this shell runs only scripts for bash`, cannotExecuteExitCode);
   }
   return bash(context, [...optionsInFirstLine(await readScript(context, name)), '--', name, ...args]);
 }
@@ -87,7 +89,7 @@ export function optionsInFirstLine(script: string): string[] {
 }
 
 async function bash(caller: Context, args: readonly string[]): Promise<number> {
-  const context = newShell(caller, 'bash');
+  let context = newShell(caller, 'bash');
   const { state } = context;
   const given = [...args];
   while (startFileOption.test(given[0] ?? '')) given.shift();
@@ -105,12 +107,14 @@ async function bash(caller: Context, args: readonly string[]): Promise<number> {
     state.scriptName = words.shift() ?? 'bash';
   } else if (first !== undefined) {
     if (!deviceOf(caller, first) && !state.system.files.exists(hostPath(state, first))) {
-      throw new CommandError(`${first}: No such file or directory`, notFoundExitCode);
+      throw new CannotRun(`${first}: No such file or directory`, notFoundExitCode, first);
     }
     text = await readScript(caller, first);
     beginScript(state, first);
+    context = { ...context, watch: calledWatch(caller.watch) };
+    caller.session.watcher?.noteScriptFile(first, hostPath(state, first), /* isSourced */ false);
   } else if (isTerminal(caller.channels.get(0))) {
-    throw new CommandError('this shell cannot start a second prompt. Name a script, or use -c', usageExitCode);
+    throw new ShellLimit('this shell cannot start a second prompt. Name a script, or use -c', usageExitCode);
   } else {
     text = await readScript(caller, '/dev/stdin');
     state.scriptName = 'bash';
@@ -124,10 +128,18 @@ export const source: Command = async (caller, words) => {
   const [name, ...args] = parseOptions(words, '').operands;
   if (name === undefined) throw new CommandError('filename argument required', usageExitCode);
   const file = (caller.state.options.has('sourcepath') && findScript(caller.state, name)) || name;
-  const text = await readScript(caller, file);
+  const text = await readScript(caller, file).catch((error: unknown) => {
+    throw error instanceof CommandError ? new CannotRun(error.message, error.exitCode, error.missingFile) : error;
+  });
+  caller.session.watcher?.noteScriptFile(file, hostPath(caller.state, file), /* isSourced */ true);
+  return runSourced(caller, file, text, args);
+};
+
+/** Runs the text of a file in the caller's shell. */
+export function runSourced(caller: Context, file: string, text: string, args: readonly string[] = []): Promise<number> {
   const run = (context: Context) => runText({ ...context, isSourced: true }, text);
   return runCall(caller, { name: 'source', file }, args.length > 0 ? args : undefined, run);
-};
+}
 
 /** `bash` and `sh`. */
 export const scriptCommands: Readonly<Record<string, Command>> = { bash, sh: bash };

@@ -2,7 +2,7 @@ import { shellQuote } from '../../../base/text/shell';
 import { keyOf } from '../arithmetic';
 import { placeNamed } from '../assignments';
 import { type Command, type Context, printError, printLines } from '../context';
-import { CommandError, LineError, usageExitCode } from '../errors';
+import { CommandError, LineError, ShellLimit, usageExitCode } from '../errors';
 import { optionNames, optionsByLetter, requireOption, switchOption } from '../shellOptions';
 import type { ShellState } from '../shellState';
 import { isVariableName } from '../variables';
@@ -26,7 +26,7 @@ export function applyOptions(
       switchOption(state.options, letter === 'O' ? 'shopt' : 'set', name, sign === '-');
     }
   }
-  if (/^--./.test(words[0] ?? '')) throw new CommandError(`${words[0]}: invalid option`, usageExitCode);
+  if (/^--./.test(words[0] ?? '')) throw new ShellLimit(`${words[0]}: invalid option`, usageExitCode);
   return words;
 }
 

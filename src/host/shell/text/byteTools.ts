@@ -1,7 +1,7 @@
 import { concatBytes, toBytes, toText } from '../../../base/bytes';
 import { parseGnuOptions, parseOptions, wholeNumber } from '../commands/options';
 import { type Command, print, printLines } from '../context';
-import { CommandError } from '../errors';
+import { CommandError, ShellLimit } from '../errors';
 import { bytesOf } from '../rawBytes';
 import { chunksNamed, escapeLetters, forEachFile, orInput, readNamed } from './lines';
 import { characterClass, escapedCharacter } from './patterns';
@@ -161,7 +161,7 @@ const od: Command = async (context, args) => {
   const [, kind, size = '4'] = /^([cdoux])([1248])?$/.exec(types.join() || 'o2') ?? [];
   const base = options.get('A') ?? 'o';
   if (!kind || operands.length > 1 || !/^[dnox]$/.test(base))
-    throw new CommandError('this shell shows one file in one type, such as -c or -t x1');
+    throw new ShellLimit('this shell shows one file in one type, such as -c or -t x1');
   const address = (offset: number) =>
     base === 'n' ? '' : offset.toString(odRadixes[base]).padStart(base === 'x' ? 6 : 7, '0');
   const limit = options.has('N') ? wholeNumber(options.get('N')!) : Number.POSITIVE_INFINITY;

@@ -1,7 +1,7 @@
 import { localTime, zoneName } from '../../../base/jvm/timeZone';
 import { clockOf } from '../clock';
 import type { Context } from '../context';
-import { CommandError } from '../errors';
+import { CommandError, ShellLimit } from '../errors';
 
 export const monthNames: readonly string[] =
   'January February March April May June July August September October November December'.split(' ');
@@ -27,7 +27,7 @@ export function timeZoneOf(context: Context): string | undefined {
     localTime(0, zone);
     return zone;
   } catch {
-    throw new CommandError(`this shell does not know the time zone ${zone}. Use a name such as Asia/Seoul`);
+    throw new ShellLimit(`this shell does not know the time zone ${zone}. Use a name such as Asia/Seoul`);
   }
 }
 
@@ -82,7 +82,7 @@ export function dateText(format: string, timeMs: number, zone: string | undefine
   const fields = fieldsOf(timeMs, zone);
   return format.replace(/%([-_0^]?)(\d*)(:z|.)/gs, (all, flag: string, width: string, letter: string) => {
     const field = fields[letter] ?? (combinations[letter] && dateText(combinations[letter], timeMs, zone));
-    if (!field) throw new CommandError(`this shell does not have the format ${all}`);
+    if (!field) throw new ShellLimit(`this shell does not have the format ${all}`);
     if (letter === 'N') return String(field).slice(0, Number(width) || undefined);
     if (typeof field === 'string') return (flag === '^' ? field.toUpperCase() : field).padStart(Number(width));
     const [number, ownWidth, filler = '0'] = field;

@@ -1,6 +1,6 @@
 import { type Arguments, parseGnuOptions, wholeNumber } from '../commands/options';
 import { type Command, type Context, printError } from '../context';
-import { CommandError, onFile, usageExitCode } from '../errors';
+import { CommandError, onFile, ShellLimit, usageExitCode } from '../errors';
 import { bytesOf, textOf } from '../rawBytes';
 import { hostPath } from '../shellPaths';
 import { VisibleFiles } from '../visibleFiles';
@@ -53,7 +53,7 @@ function translatePerl(source: string): string {
     if (!/[a-z]/i.test(character)) return /\d/.test(character) ? all : literal(character);
     if (/[bBdDfknpPrsStwWx]/.test(character)) return all;
     if (perlEscapes[character]) return perlEscapes[character];
-    throw new CommandError(`this shell does not have ${all} in patterns`, usageExitCode);
+    throw new ShellLimit(`this shell does not have ${all} in patterns`, usageExitCode);
   };
   const token = /\\[pP]\{\w+\}|\\(.)|\[(\^?)(\]?(?:\[:\w+:\]|\\.|[^\]\\])*)\]|\{\d+,?\d*\}|([{}\]])/gs;
   return source.replace(token, (all, escaped, negation, content, bracket) => {
@@ -73,7 +73,7 @@ function patternOf(sources: readonly string[], { options }: Arguments): Pattern 
     if (options.has('F')) return literal(source);
     if (isPerl) return translatePerl(source.replace(/^\(\?i\)/, ''));
     if (sources.length > 1 && /\\[1-9]/.test(source))
-      throw new CommandError('this shell has back-references only in a single pattern', usageExitCode);
+      throw new ShellLimit('this shell has back-references only in a single pattern', usageExitCode);
     return translatePattern(source, { program: 'grep', isExtended: options.has('E') });
   };
   const choice = sources.length > 0 ? sources.map(translate).join('|') : '(?!)';

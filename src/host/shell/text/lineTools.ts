@@ -1,6 +1,6 @@
 import { parseGnuOptions, wholeNumber } from '../commands/options';
 import { type Command, printLines } from '../context';
-import { CommandError } from '../errors';
+import { CommandError, ShellLimit } from '../errors';
 import { bytesOf, textOf } from '../rawBytes';
 import { forEachFile, LineReader, orInput, Printer, readNamed } from './lines';
 
@@ -53,7 +53,7 @@ const cut: Command = (context, args) => {
 const uniq: Command = async (context, args) => {
   const longNames = { count: 'c', 'ignore-case': 'i', repeated: 'd', unique: 'u' };
   const { options, operands } = parseGnuOptions(args, 'cdf:is:uw:', longNames);
-  if (operands.length > 1) throw new CommandError('this shell takes no output file. Use > instead');
+  if (operands.length > 1) throw new ShellLimit('this shell takes no output file. Use > instead');
   const [fields, skipped, compared] = ['f', 's', 'w'].map((letter) =>
     options.has(letter) ? wholeNumber(options.get(letter)!) : undefined,
   );

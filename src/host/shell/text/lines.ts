@@ -4,6 +4,7 @@ import { type Context, chunksOf, inputOf, print, printError } from '../context';
 import { CommandError } from '../errors';
 import { bytesOf, textOf } from '../rawBytes';
 import { openToRead } from '../redirections';
+import { noteCommandError } from '../watching';
 
 /** The name - stands for standard input. @throws CommandError */
 export function sourceNamed(context: Context, name: string): Source {
@@ -40,6 +41,7 @@ export async function forEachFile(
       await action(name);
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
+      noteCommandError(context, program, error);
       printError(context, `${program}: ${error.message}\n`);
       exitCode = 1;
     }

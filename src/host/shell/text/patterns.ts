@@ -1,4 +1,4 @@
-import { CommandError, usageExitCode } from '../errors';
+import { CommandError, ShellLimit, usageExitCode } from '../errors';
 import { withinTimeLimit } from '../timeLimit';
 
 /** The kinds of regular expressions. In those of grep, \t and \n are only letters. */
@@ -86,7 +86,8 @@ const syntaxes = {
 function translateBracket(source: string, { program }: Dialect): string {
   if (/^\[:\w+:\]$/.test(source) && program !== 'awk') throw invalid(`write [${source}] instead of ${source}`);
   const [, negation = '', content = ''] = /^\[(\^?)(.*)\]$/s.exec(source)!;
-  if (/\[([.=]).+\1\]/.test(content)) throw invalid('this shell has no [. .] and no [= =]');
+  if (/\[([.=]).+\1\]/.test(content))
+    throw new ShellLimit('invalid regular expression: this shell has no [. .] and no [= =]', usageExitCode);
   const item = new RegExp(String.raw`\[:(\w+):\]|(${syntaxes[program].escapeInBracket})|.`, 'gsu');
   const items = content.replace(item, (text, name, sequence, at) => {
     if (name) return characterClass(name);

@@ -1,4 +1,4 @@
-import { CommandError } from '../errors';
+import { CommandError, ShellLimit } from '../errors';
 import { bracketExpression, escapedCharacter, Pattern, sedEscape, translatePattern } from './patterns';
 
 /** 'last' is $, and 'previous' is the empty pattern. `step` belongs to 1~2, and `more` to +2. */
@@ -102,7 +102,7 @@ class ScriptReader {
     } else if (/[rw]/.test(letter)) instruction.text = this.fileName();
     else if (/[:btT]/.test(letter)) instruction.text = this.take(/[ \t]*([^\s;}]*)/y)![1]!;
     else if (/[qQ]/.test(letter)) instruction.text = this.take(/[ \t]*(\d*)/y)![1]!;
-    else if (/[eRWv]/.test(letter)) throw new CommandError(`this shell does not have the command \`${letter}'`);
+    else if (/[eRWv]/.test(letter)) throw new ShellLimit(`this shell does not have the command \`${letter}'`);
     else if (!/[{}=dDFgGhHlnNpPxz]/.test(letter))
       throw new CommandError(letter ? `unknown command: \`${letter}'` : 'missing command');
   }
@@ -115,7 +115,9 @@ class ScriptReader {
     if (this.take(/w/y)) instruction.text = this.fileName();
     const unknown = this.take(/[^\s;}#]/y)?.[0];
     if (unknown)
-      throw new CommandError(unknown === 'e' ? 'this shell does not have the flag e' : "unknown option to `s'");
+      throw unknown === 'e'
+        ? new ShellLimit('this shell does not have the flag e')
+        : new CommandError("unknown option to `s'");
     const pattern = this.pattern(source, flags);
     const groupCount =
       pattern === 'previous' ? 9 : new RegExp(`${pattern.expression.source}|`, 'u').exec('')!.length - 1;

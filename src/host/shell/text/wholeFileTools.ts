@@ -2,7 +2,7 @@ import { toText } from '../../../base/bytes';
 import { displayWidth } from '../../../base/text/columns';
 import { parseGnuOptions } from '../commands/options';
 import { type Command, type Context, print } from '../context';
-import { CommandError, usageExitCode } from '../errors';
+import { CommandError, ShellLimit, usageExitCode } from '../errors';
 import { bytesOf, textOf } from '../rawBytes';
 import { forEachFile, orInput, readNamed } from './lines';
 import { literal } from './patterns';
@@ -20,7 +20,7 @@ const tac: Command = (context, args) =>
 
 const column: Command = async (context, args) => {
   const { options, operands } = parseGnuOptions(args, 'o:s:t', { 'output-separator': 'o', separator: 's', table: 't' });
-  if (!options.has('t')) throw new CommandError('this shell makes only tables. Add -t', usageExitCode);
+  if (!options.has('t')) throw new ShellLimit('this shell makes only tables. Add -t', usageExitCode);
   const separator = new RegExp(`[${literal(options.get('s') ?? '')}]`, 'u');
   const rows: string[][] = [];
   const widths: number[] = [];

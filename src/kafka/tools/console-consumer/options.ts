@@ -283,7 +283,7 @@ function readFormatter(
       ? `org.apache.kafka.tools.consumer.${newClassName}`
       : className;
   if (!versions[line.version].formatters.includes(formatter))
-    line.exitWithUsage(classLoadingException(formatter, formatterInterface).message);
+    line.exitWithoutClass(classLoadingException(formatter, formatterInterface));
   const hasBothOptions = line.countGiven('property', 'formatter-property') === 2;
   if (hasNewOptionNames && hasBothOptions) {
     line.exitWithUsage('Options --property and --formatter-property cannot be specified together.');

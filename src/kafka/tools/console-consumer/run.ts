@@ -132,7 +132,9 @@ function* consume(
       if (thrown) logError(context, 'Error processing message, skipping this message: ', thrown);
       if (count % recordsPerStopCheck === 0 && pollMs === 0) exitCode = yield { ms: 0 };
     } else if (isLive ? leftMs() <= 0 : timeoutMs !== undefined) {
-      logError(context, 'Error processing message, terminating consumer process: ', {
+      // This is the usual end with --timeout-ms, so the tool has done its job.
+      const { logger } = versions[context.profile.toolVersion];
+      printLog(context, 'ERROR', 'Error processing message, terminating consumer process: ', logger, {
         exception: 'org.apache.kafka.common.errors.TimeoutException',
         message: null,
       });
@@ -181,5 +183,6 @@ function logError(
   thrown: JavaException,
   logger = versions[context.profile.toolVersion].logger,
 ): void {
+  context.noteUndone?.(thrown);
   printLog(context, 'ERROR', message, logger, thrown);
 }

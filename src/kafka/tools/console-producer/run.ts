@@ -50,10 +50,11 @@ function* produce(context: ToolContext, options: ConsoleProducerOptions): Waitin
   const producer = orThrow(ProducerClient.create(context.environment, options.producerProperties));
   const input = new InputChunks(context);
   const { closesInShutdownHook } = versions[context.profile.toolVersion];
+  const unanswered = { count: 0 };
   try {
     let exitCode: number | undefined;
     try {
-      exitCode = yield* sendLines(context, options, producer, input);
+      exitCode = yield* sendLines(context, options, producer, input, unanswered);
     } finally {
       context.waitsInRealTime = false;
       context.noteWaitingRecords?.(false);
@@ -69,13 +70,22 @@ function* produce(context: ToolContext, options: ConsoleProducerOptions): Waitin
         ? { exception: 'org.apache.kafka.common.KafkaException', message: error.message }
         : error instanceof Thrown && error.thrown;
     if (!thrown) throw error;
+    if (error instanceof Thrown) unanswered.count = 0;
     const missingInLine = error instanceof ReaderError && error.missingInLine;
     context.noteFailure?.(missingInLine ? { ...thrown, subject: { missingInLine } } : thrown);
     if (!closesInShutdownHook) yield* producer.flush();
     fail(context, thrown);
     if (closesInShutdownHook) yield* producer.flush();
     return 1;
+  } finally {
+    if (unanswered.count > 0)
+      context.noteUndone?.('RecordsNotDelivered', 'It was stopped before its records were written.');
   }
+}
+
+/** The records that the tool has read, and whose result it does not know yet. */
+interface Unanswered {
+  count: number;
 }
 
 /** Reads and sends lines until the input ends. Returns an exit code if the user stopped the tool. */
@@ -84,6 +94,7 @@ function* sendLines(
   options: ConsoleProducerOptions,
   producer: ProducerClient,
   input: InputChunks,
+  unanswered: Unanswered,
 ): Waiting<number | undefined> {
   const { topic, sync, isLingerGiven, readerProperties } = options;
   const parseRecords = lineReader(readerProperties, versions[context.profile.toolVersion].readerMessageStyle);
@@ -91,10 +102,12 @@ function* sendLines(
   const prompt = () => context.isTerminal && context.write('>');
   const send = function* (lines: Iterable<Uint8Array>): Waiting<number | undefined> {
     for (const record of parseRecords(lines)) {
+      unanswered.count++;
       const exitCode = sync
         ? yield* sendAndWait(context, producer, { topic, ...record }, input)
-        : yield* sendAsync(context, producer, { topic, ...record });
+        : yield* sendAsync(context, producer, { topic, ...record }, unanswered);
       if (exitCode !== undefined) return exitCode;
+      if (sync) unanswered.count--;
       prompt();
     }
     return undefined;
@@ -194,8 +207,12 @@ function* sendAsync(
   context: ToolOutput & ToolCluster,
   producer: ProducerClient,
   record: ProducerRecord,
+  unanswered: Unanswered,
 ): Waiting<undefined> {
-  const thrown = yield* producer.send(record, (failed) => failed && logError(context, record, failed));
+  const thrown = yield* producer.send(record, (failed) => {
+    unanswered.count--;
+    if (failed) logError(context, record, failed);
+  });
   if (thrown) throw new Thrown(thrown);
 }
 
@@ -240,5 +257,6 @@ function logError(
   const size = (bytes: Uint8Array | null) => (bytes === null ? 'null' : `${bytes.length} bytes`);
   const sizes = `key: ${size(key)}, value: ${size(value)}`;
   const message = `Error when sending message to topic ${topic} with ${sizes} with error:`;
+  context.noteUndone?.(thrown);
   printLog(context, 'ERROR', message, 'org.apache.kafka.clients.producer.internals.ErrorLoggingCallback', thrown);
 }

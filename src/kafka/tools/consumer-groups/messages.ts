@@ -47,7 +47,7 @@ export function printStateNoticeAndCheckRows(
   rowCount: number,
 ): boolean {
   const { context } = session;
-  if (state === 'Dead') printError(context, `Consumer group '${group}' does not exist.`);
+  if (state === 'Dead') printError(context, `Consumer group '${group}' does not exist.`, 'GroupIdNotFoundException');
   else if (state === 'Empty') context.err(`\nConsumer group '${group}' has no active members.`);
   else if (state !== 'Stable') context.err(`\nWarning: Consumer group '${group}' is rebalancing.`);
   return state !== 'Dead' && rowCount > 0;

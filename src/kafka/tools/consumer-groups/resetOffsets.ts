@@ -42,6 +42,7 @@ export function* resetOffsets(
       printError(
         context,
         `Assignments can only be reset if the group '${group}' is inactive, but the current state is ${state}.`,
+        'GroupIsActive',
       );
       results.set(group, []);
       continue;

@@ -51,7 +51,7 @@ export function readPlan(
   if (lineError === 'negative') throw usageError(context.profile, 'Invalid negative offset');
   if (lineError) throw resetError(rules, lineError);
   const groupOffsets = offsets.get(hasGroupColumn ? group : '');
-  if (!groupOffsets) printError(context, `No reset plan for group ${group} found`);
+  if (!groupOffsets) printError(context, `No reset plan for group ${group} found`, 'NoResetPlan');
   return [...(groupOffsets?.values() ?? [])];
 }
 

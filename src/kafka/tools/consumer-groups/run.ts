@@ -150,7 +150,7 @@ function* deleteGroups(session: Session, rules: OutputRules, groups: readonly st
     context.out(`Deletion of requested consumer groups (${rules.deletedList(deleted)}) was successful.`);
     return;
   }
-  printError(context, 'Deletion of some consumer groups failed:');
+  printError(context, 'Deletion of some consumer groups failed:', 'GroupNotDeleted');
   for (const result of failed)
     context.out(
       `* Group '${result.group}' could not be deleted due to: ` +
@@ -183,12 +183,14 @@ function* deleteOffsets(
   const answers = isFailure(result)
     ? partitions.map(() => failure(result.errorCode, errorTexts[result.errorCode] ?? result.errorMessage))
     : result;
+  const notDeleted = 'OffsetsNotDeleted';
+  for (const { answer } of failedTopics) context.noteUndone?.(exceptionOf(answer));
   if (isFailure(result)) {
-    if (result.errorCode === 'GROUP_ID_NOT_FOUND') printError(context, rules.noSuchGroup(group));
-    else if (result.errorCode === 'INVALID_GROUP_ID') printError(context, rules.invalidGroup(group));
-    else printError(context, `${rules.otherErrorPrefix}: ${result.errorCode}`);
+    if (result.errorCode === 'GROUP_ID_NOT_FOUND') printError(context, rules.noSuchGroup(group), notDeleted);
+    else if (result.errorCode === 'INVALID_GROUP_ID') printError(context, rules.invalidGroup(group), notDeleted);
+    else printError(context, `${rules.otherErrorPrefix}: ${result.errorCode}`, notDeleted);
   } else if (answers.some(({ errorCode }) => errorCode !== 'NONE')) {
-    printError(context, rules.partitionErrorsMessage);
+    printError(context, rules.partitionErrorsMessage, notDeleted);
   } else {
     context.out(
       rules.offsetsDeleted(

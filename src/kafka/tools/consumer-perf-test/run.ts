@@ -140,11 +140,12 @@ function* readRecords(
   } catch (error) {
     throw error instanceof ConsumerFailure ? new Thrown(error.thrown) : error;
   }
-  if (progress.recordCount < numRecords)
-    context.out(
-      `WARNING: Exiting before consuming the expected number of ${versions[context.profile.toolVersion].recordNoun}: ` +
-        `timeout (${timeoutMs} ms) exceeded. You can use the --timeout option to increase the timeout.`,
-    );
+  if (progress.recordCount >= numRecords) return undefined;
+  const warning =
+    `WARNING: Exiting before consuming the expected number of ${versions[context.profile.toolVersion].recordNoun}: ` +
+    `timeout (${timeoutMs} ms) exceeded. You can use the --timeout option to increase the timeout.`;
+  context.noteUndone?.('TooFewRecords', warning);
+  context.out(warning);
   return undefined;
 }
 

@@ -41,7 +41,10 @@ function* deleteAndPrint(
   for (const { topic, partition, lowWatermark, ...failure } of results) {
     const outcome =
       failure.errorCode === 'NONE' ? `low_watermark: ${lowWatermark}` : `error: ${throwableText(exceptionOf(failure))}`;
-    if (failure.errorCode !== 'NONE') context.noteErrorMessage?.(outcome);
+    if (failure.errorCode !== 'NONE') {
+      context.noteErrorMessage?.(outcome);
+      context.noteUndone?.(exceptionOf(failure));
+    }
     context.out(`partition: ${topic}-${partition}\t${outcome}`);
   }
 }

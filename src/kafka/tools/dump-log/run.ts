@@ -29,13 +29,19 @@ export const dumpLog: Tool<BasicContext> = (context) => {
   return runCommand(context, parsed, dumpAll, failAsJvmDoes);
 };
 
+function ignoreFile(context: BasicContext, file: string): void {
+  const message = `Ignoring unknown file ${file}`;
+  context.noteUndone?.('FileIgnored', message);
+  context.err(message);
+}
+
 function dumpFile(context: BasicContext, options: DumpLogOptions, file: string, findings: Findings): void {
   const rules = dumpRules[context.profile.toolVersion];
   context.out(`Dumping ${file}`);
   const name = file.slice(file.lastIndexOf('/') + 1);
   const dot = name.lastIndexOf('.');
   if (dot === -1) {
-    if (rules.ignoresNamesWithoutSuffix) return context.err(`Ignoring unknown file ${file}`);
+    if (rules.ignoresNamesWithoutSuffix) return ignoreFile(context, file);
     throw javaError('java.lang.StringIndexOutOfBoundsException', `begin -1, end ${name.length}, length ${name.length}`);
   }
   const suffix = name.slice(dot);
@@ -65,7 +71,7 @@ function dumpFile(context: BasicContext, options: DumpLogOptions, file: string, 
     case '.checkpoint':
       return printLogFile(() => (name === 'bootstrap.checkpoint' ? 'KRaft bootstrap snapshot' : snapshotLine(name)));
     default:
-      return context.err(`Ignoring unknown file ${file}`);
+      return ignoreFile(context, file);
   }
 }
 

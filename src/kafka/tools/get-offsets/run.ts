@@ -71,8 +71,13 @@ function* printOneTopic(
   const { context } = session;
   const { topic, partitions: requested } = filter;
   const failWith = (line: string) => {
+    context.noteUndone?.('Refused', line);
     context.err(line);
     return 1;
+  };
+  const skip = (line: string) => {
+    context.noteUndone?.('PartitionSkipped', line);
+    context.err(line);
   };
   const all = yield* partitionsOf(session, [topic]);
   if (all.length === 0) return failWith(`Topic ${topic} does not exist`);
@@ -80,11 +85,11 @@ function* printOneTopic(
   if (found.length === 0)
     return failWith(`Topic ${topic} does not have any of the requested partitions ${[...new Set(requested)].join()}`);
   for (const id of new Set(requested))
-    if (!found.some(({ partition }) => partition === id)) context.err(`Error: partition ${id} does not exist`);
+    if (!found.some(({ partition }) => partition === id)) skip(`Error: partition ${id} does not exist`);
   for (const { leader, partition } of found) {
     if (leader >= 0) continue;
     context.environment.noteSetback?.({ kind: 'leader', topic, partition });
-    context.err(`Error: partition ${partition} does not have a leader. Skip getting offsets`);
+    skip(`Error: partition ${partition} does not have a leader. Skip getting offsets`);
   }
   const withLeader = found.filter(({ leader }) => leader >= 0);
   if (typeof time === 'number' && time < 0 && withLeader[0]) {
@@ -142,6 +147,7 @@ function* printMatchingPartitions(
     if (failed.errorCode === 'NONE') continue;
     const name = partitionText(failed);
     const reason = leaderLookupErrors.has(failed.errorCode) ? yield* waitForTimeout(session) : exceptionOf(failed);
+    context.noteUndone?.(reason);
     context.err(`Skip getting offsets for topic-partition ${name} due to error: ${throwableText(reason)}`);
   }
   for (const { topic, partition, offset, errorCode } of [...listed].sort(order))

@@ -45,25 +45,29 @@ export class MetadataShell {
     const args = words.slice(0, last + 1);
     const parser = { arguments: [], withoutHelp: true, commands: { parsers: this.enabledCommands } } as const;
     const parsed = parseArgparse(/* program name */ '', parser, args);
-    if (parsed.kind === 'error') return this.context.out(parsed.message);
+    if (parsed.kind === 'error') return this.fail(parsed.message);
     if (parsed.kind !== 'parsed' || parsed.command === undefined) return;
     // The parser accepts an abbreviation of a command, but the shell does not.
-    if (parsed.command !== args[0])
-      return this.context.out(`invalid choice: '${args[0]}': did you mean '${parsed.command}'?`);
+    if (parsed.command !== args[0]) return this.fail(`invalid choice: '${args[0]}': did you mean '${parsed.command}'?`);
     this.handlers[parsed.command]?.(Array.from(parsed.values.values()).flatMap(textsOf));
+  }
+
+  private fail(line: string): void {
+    this.context.noteUndone?.('CommandFailed', line);
+    this.context.out(line);
   }
 
   private readonly handlers: Readonly<Record<string, (words: readonly string[]) => void>> = {
     cat: (targets) =>
       this.forEachNode(targets, 'cat', 'No such file or directory.', (node, target) => {
         if (typeof node === 'string') this.context.out(node);
-        else this.context.out(`cat: ${target}: Is a directory`);
+        else this.fail(`cat: ${target}: Is a directory`);
       }),
     cd: ([target = '/']) => {
       const found = findNodes(this.root, this.workingFolder, target);
-      if (found.length === 0) this.context.out(`cd: ${target}: no such directory.`);
+      if (found.length === 0) this.fail(`cd: ${target}: no such directory.`);
       for (const { path, node } of found)
-        if (typeof node !== 'function') this.context.out(`cd: ${target}: not a directory.`);
+        if (typeof node !== 'function') this.fail(`cd: ${target}: not a directory.`);
         else this.workingFolder = `/${path.join('/')}`;
     },
     exit: () => {
@@ -88,7 +92,7 @@ export class MetadataShell {
       const listing = { files: [] as string[], folders: [] as Listing['folders'][number][] };
       for (const target of effectivePaths(targets)) {
         const found = findNodes(this.root, this.workingFolder, target);
-        if (found.length === 0) this.context.out(`ls: ${target}: no such file or directory.`);
+        if (found.length === 0) this.fail(`ls: ${target}: no such file or directory.`);
         for (const { path, node } of found) {
           const name = path.at(-1) ?? '/';
           if (typeof node !== 'function') listing.files.push(name);
@@ -99,7 +103,7 @@ export class MetadataShell {
     },
     man: ([name = '']) => {
       const command = commands.find((entry) => entry.name === name);
-      if (!command) return this.context.out(`man: unknown command ${name}. Type help to get a list of commands.`);
+      if (!command) return this.fail(`man: unknown command ${name}. Type help to get a list of commands.`);
       const { help, name: _, ...parser } = command;
       this.context.out(`${name}: ${help}\n`);
       printLines(this.context, argparseHelp({ prog: name, parents: [], parser }));
@@ -119,7 +123,7 @@ export class MetadataShell {
   ): void {
     for (const target of targets) {
       const found = findNodes(this.root, this.workingFolder, target);
-      if (found.length === 0) this.context.out(`${command}: ${target}: ${notFoundText}`);
+      if (found.length === 0) this.fail(`${command}: ${target}: ${notFoundText}`);
       for (const { node } of found) handle(node, target);
     }
   }

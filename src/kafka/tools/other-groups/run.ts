@@ -68,7 +68,7 @@ function* runAction(context: BasicContext, kind: GroupKind, options: OtherGroups
         context.out(`Deletion of requested ${kind} groups () was successful.`);
         return 0;
       }
-      printError(context, `Deletion of some ${kind} groups failed:`);
+      printError(context, `Deletion of some ${kind} groups failed:`, 'GroupNotDeleted');
       for (const group of javaHashMapOrder(options.groups))
         context.out(
           `* Group '${group}' could not be deleted due to: java.lang.IllegalArgumentException: ` +

@@ -170,6 +170,7 @@ function* sendRecords(
       const onCompletion = (thrown: JavaException | undefined) => {
         if (thrown) {
           context.environment.noteError?.(thrown.message ?? thrown.exception);
+          context.noteUndone?.(thrown);
           context.err(stackTraceText(thrown));
         }
         if (thrown && !versions[context.profile.toolVersion].countsFailures) return;

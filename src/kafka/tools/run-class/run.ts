@@ -1,3 +1,4 @@
+import type { Profile } from '../../../base/profiles/profile';
 import type { Tool, ToolCall, ToolContext, ToolOutput } from '../tool';
 import { fromClassOn } from './options';
 import { deprecatedClasses, mainClasses } from './versions';
@@ -9,6 +10,8 @@ const deprecationWarning =
 /** The demo programs in Kafka's libs folder. */
 const streamsDemo =
   /^org\.apache\.kafka\.streams\.examples\.\w+\.(?:Pipe|WordCount\w*|Temperature|PageView(?:Typed|Untyped))Demo$/;
+
+const classesOf = ({ toolVersion }: Profile) => ({ ...mainClasses[toolVersion], ...deprecatedClasses[toolVersion] });
 
 /**
  * kafka-run-class: runs a tool by its main class. In Kafka 2.8, this is the only way to run GetOffsetShell.
@@ -24,13 +27,17 @@ export function runClass(
       return 1;
     }
     if (streamsDemo.test(mainClass)) {
-      context.err(`${mainClass} is not simulated: it needs Kafka Streams`);
+      const message = `${mainClass} is not simulated: it needs Kafka Streams`;
+      context.noteMissing?.(message, () => false);
+      context.err(message);
       return 1;
     }
     const deprecated = deprecatedClasses[context.profile.toolVersion];
-    const classes = { ...mainClasses[context.profile.toolVersion], ...deprecated };
+    const classes = classesOf(context.profile);
     if (!Object.hasOwn(classes, mainClass)) {
-      context.err(`Error: Could not find or load main class ${mainClass}`);
+      const message = `Error: Could not find or load main class ${mainClass}`;
+      context.noteMissing?.(message, (profile) => Object.hasOwn(classesOf(profile), mainClass));
+      context.err(message);
       context.err(`Caused by: java.lang.ClassNotFoundException: ${mainClass}`);
       return 1;
     }
@@ -39,6 +46,7 @@ export function runClass(
     // The tool gets the same context, but only the arguments after the class name.
     if (typeof found !== 'string')
       return (await found)(Object.create(context, { argv: { value: argv } }) as ToolContext);
+    context.noteMissing?.(found, () => false);
     context.err(found);
     return 1;
   };

@@ -52,8 +52,10 @@ function* consume(context: BasicContext & ToolPace, options: VerifiableConsumerO
   } catch (error) {
     const message = 'Error during processing, terminating consumer process: ';
     const logger = 'org.apache.kafka.tools.VerifiableConsumer';
-    if (error instanceof ConsumerFailure) printLog(context, 'ERROR', message, logger, error.thrown);
-    else exitCode = caughtSignal(error);
+    if (error instanceof ConsumerFailure) {
+      context.noteUndone?.(error.thrown);
+      printLog(context, 'ERROR', message, logger, error.thrown);
+    } else exitCode = caughtSignal(error);
   }
   const runShutdownHook = () => {
     if (versions[context.profile.toolVersion].printsShutdownRequested) printEvent('shutdown_requested');

@@ -127,7 +127,10 @@ function* produce(context: ToolOutput & ToolCluster & ToolPace, options: Verifia
       const { key, value } = recordAt(options, sent);
       if (load && !(yield* waitToSend(load, value.length))) break;
       const onCompletion = (thrown: JavaException | undefined, metadata?: RecordMetadata) => {
-        if (thrown) return printEvent('producer_send_error', failedFields(topic, key, value, thrown));
+        if (thrown) {
+          context.noteUndone?.(thrown);
+          return printEvent('producer_send_error', failedFields(topic, key, value, thrown));
+        }
         acked++;
         printEvent('producer_send_success', {
           key,

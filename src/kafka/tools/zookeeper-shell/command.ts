@@ -49,6 +49,8 @@ export interface Shell {
   /** Like `out`, without a line end. */
   write(text: string): void;
   err(line: string): void;
+  /** Like `err`, for a command that has not done its job. */
+  fail(line: string): void;
   /**
    * Returns the client. Throws a ShellFailure if no server answers.
    * @param path appears in the error message

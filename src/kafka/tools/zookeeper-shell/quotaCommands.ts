@@ -45,16 +45,16 @@ const setQuota = ({ options, hasHardLimits }: QuotaRelease): ShellCommand => ({
     const path = args[1]!;
     const [[letter, text]] = [...givenOptions] as [[string, string]];
     if (hasHardLimits && path.startsWith(quotaRoot))
-      return shell.err(`cannot set a quota under the path: ${quotaRoot}`);
+      return shell.fail(`cannot set a quota under the path: ${quotaRoot}`);
     const parsed = (limitNames[letter]!.startsWith('count') ? parseJavaInt : parseJavaLong)(text);
     if (!parsed.ok) {
       if (!hasHardLimits) throw new ShellCrash('java.lang.NumberFormatException', parsed.error.message);
-      return shell.err('NumberFormatException happens when parsing the option value');
+      return shell.fail('NumberFormatException happens when parsing the option value');
     }
     const value = Number(parsed.value);
     const isCount = limitNames[letter]!.startsWith('count');
     if (hasHardLimits && (isCount ? value <= 0 : value < 0))
-      return shell.err(
+      return shell.fail(
         isCount ? 'the num quota must be greater than zero' : 'the bytes quota must be greater than or equal to zero',
       );
     const client = yield* shell.clientOrThrow(validPath(path));

@@ -117,6 +117,11 @@ export class InteractiveShell implements Shell {
     this.context.err(line);
   }
 
+  fail(line: string): void {
+    this.context.noteUndone?.('CommandFailed', line);
+    this.err(line);
+  }
+
   prompt(): string {
     return `[zk: ${this.server}(${this.connectionState()}) ${this.commandCount}] `;
   }
@@ -228,7 +233,7 @@ export class InteractiveShell implements Shell {
     } catch (error) {
       if (!(error instanceof ShellFailure)) throw error;
       this.exitCode = error.exitCode;
-      this.err(error.message);
+      this.fail(error.message);
     }
     this.printChanges();
   }
@@ -256,6 +261,7 @@ export class InteractiveShell implements Shell {
     }
     if (name === 'connect') this.reconnect(argument ?? this.server);
     if (this.isClosed && !this.hasPendingAuthError) {
+      this.context.noteUndone?.('CommandFailed', 'Not connected');
       this.out('Not connected');
       return;
     }

@@ -81,7 +81,7 @@ export function deleteAll({ hasBatchSizeOption }: { readonly hasBatchSizeOption:
         if (outcome.ok) continue;
         // 'NotSimulated' means that a real ZooKeeper would delete this znode, but kafka-lab cannot.
         if (outcome.error === 'NotSimulated' || !hasBatchSizeOption) throw znodeFailure(shell, outcome.error, each);
-        shell.err('Failed to delete some node(s) in the subtree!');
+        shell.fail('Failed to delete some node(s) in the subtree!');
         return;
       }
     },

@@ -17,5 +17,5 @@ test.each([
   ...scriptsIn('harmful').map((script) => [script, 'exits with 1'] as const),
 ])("%s has Kafka's result under kafka-lab test", async (script, reason) => {
   const results = await new Project().test(`${shellText([join(folder, script)])} --timeout 300`);
-  expect(results).toMatchObject([{ reason, shell: 'built-in' }]);
+  expect(results).toMatchObject([{ reason, golden: null }]);
 });

@@ -5,10 +5,27 @@ import { User } from '../../course/share/user';
 export const server = '--bootstrap-server localhost:9093';
 export const createPay = `kafka-topics ${server} --create --topic pay --replica-assignment 1:2:3`;
 
+/** It works for minutes without a pause. */
+export const longLoad = `kafka-producer-perf-test ${server} --topic t --num-records 20000000 \\
+  --record-size 100 --throughput -1`;
+
+export interface FindingData {
+  readonly file: string | null;
+  readonly line: number | null;
+  readonly command: string | null;
+  readonly calledFrom: readonly string[];
+  readonly error: string | null;
+  readonly hint: string | null;
+  readonly cluster: string | null;
+}
+
 export interface TestData {
   readonly file: string;
   readonly passed: boolean;
   readonly reason: string | null;
+  readonly failure: FindingData | null;
+  readonly errors: readonly (FindingData & { readonly name: string; readonly expected: boolean })[];
+  readonly notes: readonly string[];
   readonly shell: string;
   readonly seed: string | null;
   readonly profile: string | null;
@@ -30,10 +47,10 @@ export class Project extends User {
     return readFileSync(join(this.folder, name), 'utf8');
   }
 
-  /** The results of `kafka-lab test`. It gets the computer's PATH, because a script may need bash. */
+  /** The results of `kafka-lab test`. It gets the computer's PATH, because --shell needs bash. */
   async test(words: string): Promise<readonly TestData[]> {
     const environment = { PATH: process.env.PATH };
-    const { stdout, stderr, exitCode } = await this.run(`kafka-lab test ${words} --format json`, { environment });
+    const { stdout, stderr, exitCode } = await this.run(`kafka-lab test --format json ${words}`, { environment });
     if (stdout === '') throw new Error(stderr);
     const { data } = JSON.parse(stdout) as { data: readonly TestData[] };
     if (exitCode !== Number(data.some(({ passed }) => !passed))) throw new Error(`exit code ${exitCode}: ${stdout}`);
@@ -41,8 +58,8 @@ export class Project extends User {
   }
 
   /** The output of a script that passes. */
-  async outputOf(script: string): Promise<string> {
-    const [result] = await this.test(`${script} --update`);
+  async outputOf(script: string, options = ''): Promise<string> {
+    const [result] = await this.test(`${script} --update ${options}`);
     if (!result!.passed) throw new Error(JSON.stringify(result));
     return this.read(script.replace(/\.sh$/, '.golden'));
   }

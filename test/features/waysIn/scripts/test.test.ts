@@ -1,14 +1,19 @@
+import { symlinkSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { shellText } from '../../../../src/base/text/shell';
 import { unlessFailed } from '../../../../src/base/unlessFailed';
-import { assertCases } from './assertCases';
-import { createPay, Project, server } from './project';
+import { createPay, longLoad, Project, server, type TestData } from './project';
+import { testSetUp } from './setUpCases';
 
 const crash = `${createPay}\nkafka-lab broker kill 1\nsleep 600\ndate\nkafka-topics ${server} --describe\n`;
 
 describe('a golden file', () => {
   test('is written by --update, and a changed result is a diff', async () => {
     const project = new Project({ 'labs/crash.sh': crash, 'labs/deeper/other.sh': 'exit 1', 'labs/._crash.sh': '\0' });
-    expect(await project.ok('kafka-lab test labs')).toContain('by its exit code (no golden file)');
+    expect(await project.ok('kafka-lab test labs')).toMatch(
+      /no golden file.*^Scripts of subfolders that have not run: 1, such as labs.deeper.other\.sh$/ms,
+    );
     expect(await project.ok('kafka-lab test labs --update')).toMatch(
       /^ok {4}labs.crash\.sh .* wrote labs.crash\.golden/,
     );
@@ -20,13 +25,38 @@ describe('a golden file', () => {
     const { stdout, exitCode } = await project.run('kafka-lab test labs');
     expect(exitCode).toBe(1);
     expect(stdout).toMatch(
-      /^FAIL {2}labs.crash\.sh {2}differs from .*^ {4}- .*Leader: 2.*^ {4}\+ .*Leader: 3.* --update\n$/ms,
+      /^FAIL +labs.crash\.sh:5 +differs .* --describe$.*^ {4}- .*Leader: 2.*^ {4}\+ .*Leader: 3.* --update\n$/ms,
     );
+  });
+
+  test('lists the errors by tool and kind, for other seeds and releases too', async () => {
+    const script = `${createPay}\n${createPay} &> /dev/null\necho end\n`;
+    const project = new Project({ 'a.sh': script });
+    expect((await project.run('kafka-lab test a.sh')).stdout).toMatch(/save them: kafka-lab test a\.sh --update\n$/);
+    expect(await project.ok('kafka-lab test a.sh --update')).toMatch(/TopicExistsException.*already exists/s);
+    expect(project.read('a.golden')).toMatch(/\nend\n--- .* ---\nkafka-topics: TopicExistsException\n$/);
+    for (const options of ['', '--seeds 2', '--profile 3.9-zk'])
+      expect(await project.test(`a.sh ${options}`)).toMatchObject([{ passed: true, errors: [{ expected: true }] }]);
+    project.write('a.sh', `${script}kafka-topics ${server} --delete --topic none &> /dev/null; true`);
+    expect(await project.test('a.sh')).toMatchObject([{ passed: false, failure: { line: 4 } }]);
+    project.write('a.sh', `${createPay}\necho end`);
+    expect((await project.test('a.sh'))[0]!.diff).toContain('- kafka-topics: TopicExistsException');
+  });
+
+  test('of a release is a file of its own', async () => {
+    const project = new Project({ 'a.sh': `${createPay}\nkafka-topics ${server} --describe`, 'a.golden': 'other' });
+    expect(await project.test('a.sh --profile 2.8-zk')).toMatchObject([{ passed: true, golden: null }]);
+    await project.test('a.sh --profile 2.8-zk --update');
+    project.write('a.sh', project.read('a.sh').replace('1:2:3', '3:2:1'));
+    expect(await project.test('a.sh --profile 2.8-zk')).toMatchObject([{ reason: 'differs from a.2.8-zk.golden' }]);
+    expect(project.read('a.golden')).toBe('other');
   });
 
   test('has the errors in their order', async () => {
     const project = new Project({ 'a.sh': 'echo one; echo two >&2; echo three; kafka-lab broker stop 9; printf end' });
-    expect(await project.outputOf('a.sh')).toMatch(/^one\ntwo\nthree\n.*9.*\nend\n$/);
+    expect(await project.outputOf('a.sh')).toMatch(
+      /^one\ntwo\nthree\n.*9.*\nend\n--- .* ---\nkafka-lab broker: Refused\n$/,
+    );
   });
 
   test('does not depend on the folder, the language, the time zone or the line ends', async () => {
@@ -99,26 +129,64 @@ describe('a script', () => {
     },
   );
 
+  test('keeps the symbolic links of its folder, and cannot write through one', async () => {
+    const script = `set -e; test -L link.txt; echo changed >> link.txt; cat data/a.txt folder/a.txt; ls folder
+      ln -s ../../../../../../../../../../../../../../../..$1 out || true; echo harm > out/a.txt || true`;
+    const project = new Project({ 'a.sh': script, 'data/a.txt': 'a\n' });
+    symlinkSync('data/a.txt', join(project.folder, 'link.txt'));
+    symlinkSync('data', join(project.folder, 'folder'));
+    const [result] = await project.test(`a.sh -- ${shellText([join(project.folder, 'data')])}`);
+    expect(result!.lastOutput.slice(0, 5)).toEqual(['a', 'changed', 'a', 'changed', 'a.txt']);
+    expect(project.read('data/a.txt')).toBe('a\n');
+  });
+
+  test('that another one reads with . is no test, unless it calls our commands', async () => {
+    const files = {
+      'a.sh': `list() { kafka-topics ${server} --list; }; return`,
+      'b.sh': createPay,
+      'alone.sh': 'true',
+    };
+    const project = new Project({ ...files, 'lib/c.sh': '', 'z.sh': '. ./a.sh; . ./b.sh; . lib/c.sh; list' });
+    const { stdout } = await project.run('kafka-lab test . --update');
+    expect(stdout).toMatch(/alone\.sh.*\n +Note: the script has called neither.*\n\n3 passed, 0 failed .*\n$/);
+    expect(project.files().filter((name) => name.endsWith('.golden'))).toEqual([
+      'alone.golden',
+      'b.golden',
+      'z.golden',
+    ]);
+  });
+
+  test('can print the help of kafka-lab', async () => {
+    expect(await new Project({ 'a.sh': 'kafka-lab help assert' }).outputOf('a.sh')).toContain('--condition');
+  });
+
+  test('is stopped after 50 MB of output', async () => {
+    const project = new Project({ 'a.sh': 'head -c 1000000 /dev/zero > big; while true; do cat big; done' });
+    expect(await project.test('a.sh')).toMatchObject([{ reason: 'prints more than 50 MB' }]);
+  });
+
   test('does not wait for the jobs that it leaves behind', async () => {
     const project = new Project({ 'a.sh': `${createPay}\nkafka-console-consumer ${server} --topic pay &\nsleep 5` });
-    expect(await project.test('a.sh')).toMatchObject([{ passed: true }]);
+    expect(await project.test('a.sh')).toMatchObject([
+      { passed: true, notes: [expect.stringContaining('was killed')] },
+    ]);
+  });
+
+  test('fails by a job of its last line, and learns what it may have lacked', async () => {
+    const project = new Project({ 'a.sh': `kafka-topics ${server} --describe --topic "$TOPIC$1x$own\${OTHER-}" &` });
+    const [{ reason, notes }] = (await project.test('a.sh')) as [TestData];
+    expect(reason).toBe('kafka-topics has an error');
+    expect(notes.join('\n')).toMatch(/not set: TOPIC\. .*\n.*not set: \$1\. .*\n.*without topics/);
   });
 });
 
 describe('nothing passes by accident:', () => {
-  test.each(assertCases)('%s', async (line, fails) => {
-    const [result] = await new Project({ 'a.sh': `echo start\n${line}\necho end\n` }).test('a.sh');
-    expect(result!.reason).toEqual(fails ? expect.stringMatching(/^an assert fails \(\w+\.sh: line \d\)$/) : null);
-  });
-
   test.each([
     ['echo last words; exit 3', 'exits with 3'],
-    ["echo last words; kafka-lab assert 'broker 1 stopped' &> /dev/null; true", 'an assert fails (a.sh: line 1)'],
+    [`echo last words; ${longLoad} &> /dev/null`, 'does not end within 1 s (see --timeout)'],
+    ["echo last words; kafka-lab assert 'broker 1 stopped' &> /dev/null; true", 'an assert fails'],
     ['echo last words; while true; do sleep 1; done', 'does not end within 1 s (see --timeout)'],
-    [
-      `echo last words; kafka-console-consumer ${server} --topic t 2> /dev/null; true`,
-      'a tool would wait for ever (a.sh: line 1)',
-    ],
+    [`echo last words; kafka-console-consumer ${server} --topic t 2> /dev/null; true`, 'a tool would wait for ever'],
   ])('--update does not accept %s', async (script, reason) => {
     const project = new Project({ 'a.sh': script });
     const [result] = await project.test(`a.sh --update --timeout ${reason.includes('timeout') ? 1 : 30}`);
@@ -131,10 +199,15 @@ describe('nothing passes by accident:', () => {
     ['a.sh missing.sh', 1, 'There is no file or folder missing.sh'],
     ['a.golden', 1, 'Name its script instead'],
     ['a.sh --update --seeds 2', 2, '--update cannot be used with --seeds'],
-    ['a.sh --update --profile 2.8-zk', 2, '--update cannot be used with --profile'],
+    ['. --shell', 2, 'name each file'],
+    ['a.sh --setup a.sh', 2, 'a.sh is the set-up'],
+    ['a.sh --setup none.sh', 1, 'There is no file none.sh'],
+    ['a.md --setup a.sh', 2, '--setup applies only to scripts'],
+    ['a.md -- word', 2, '-- applies only to scripts'],
+    ['-- a.sh', 2, "missing required argument 'path'"],
     ['a.sh --profile 2.8', 2, '2.8-zk'],
   ])('test %s is refused', async (words, exitCode, message) => {
-    const project = new Project({ 'a.sh': 'true', 'a.golden': '', 'empty/notes.txt': '' });
+    const project = new Project({ 'a.sh': 'true', 'a.golden': '', 'a.md': '', 'empty/notes.txt': '' });
     const answer = await project.run(`kafka-lab test ${words}`);
     expect(answer).toEqual({ stdout: '', stderr: expect.stringContaining(message), exitCode });
   });
@@ -178,17 +251,41 @@ test('a Markdown file runs as in lab run', async () => {
   expect(project.read('book.md')).toBe('```console\n$ echo new\nnew\n```\n');
 });
 
+test.each([
+  ["kafka-lab assert 'broker 1 stopped' | cat", 'an assert fails'],
+  ["echo '$ kafka-lab broker kill 1'", 'A console block cannot show the line "$ kafka-lab broker kill 1"'],
+  ["echo '```'", 'A console block cannot show the line "```"'],
+])('--update does not write the output of %s into a runbook', async (command, reason) => {
+  const text = `\`\`\`console\n$ kafka-lab init --quiet\n$ ${command}\n\`\`\`\n`;
+  const project = new Project({ 'book.md': text });
+  expect(await project.test('book.md --update')).toMatchObject([{ reason: expect.stringContaining(reason) }]);
+  expect(project.read('book.md')).toBe(text);
+});
+
 test('--junit keeps names and output as text', async () => {
   const project = new Project({ 'a&b.sh': "printf '<b>\\033\\n'; exit 1", 'c.sh': 'true' });
-  await project.test('. --junit out.xml');
-  expect(project.read('out.xml').replace(/ time="[\d.]+"/g, '')).toBe(`<?xml version="1.0" encoding="UTF-8"?>
+  await project.test('. --junit new/out.xml');
+  expect(project.read('new/out.xml').replace(/ time="[\d.]+"/g, '')).toBe(`<?xml version="1.0" encoding="UTF-8"?>
 <testsuites name="kafka-lab test" tests="2" failures="1" errors="0">
   <testsuite name="kafka-lab test" tests="2" failures="1" errors="0">
-    <testcase name="a&amp;b.sh" classname="a&amp;b.sh">
-      <failure message="exits with 1">&lt;b&gt;\ufffd</failure>
+    <testcase name="a&amp;b.sh" classname="a&amp;b">
+      <failure message="exits with 1">a&amp;b.sh:1: exits with 1
+$ exit 1
+
+The last output:
+&lt;b&gt;\ufffd</failure>
     </testcase>
-    <testcase name="c.sh" classname="c.sh"/>
+    <testcase name="c.sh" classname="c"/>
   </testsuite>
 </testsuites>
 `);
+});
+
+describe('--setup:', () => {
+  testSetUp('');
+
+  test('the file is no test', async () => {
+    const project = new Project({ 'before.sh': createPay, 'a.sh': "kafka-lab assert 'topic pay exists'" });
+    expect(await project.test('. --setup before.sh')).toMatchObject([{ file: 'a.sh', passed: true }]);
+  });
 });

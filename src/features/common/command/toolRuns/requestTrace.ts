@@ -37,6 +37,11 @@ export class RequestTrace {
     return this.all.some((entry) => entry.kind !== 'exchange' || hasFailed(entry));
   }
 
+  /** A client has looked for a node, and has reached none. */
+  get isUnconnected(): boolean {
+    return this.entries.size > 0 && this.all.every(({ kind }) => kind !== 'exchange');
+  }
+
   private add(key: string, entry: Exchange | Setback): void {
     this.entries.delete(key);
     this.entries.set(key, entry);

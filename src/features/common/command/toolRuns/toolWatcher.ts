@@ -181,10 +181,15 @@ export class ToolWatcher {
     else this.printLine(this.printedHint ?? (await this.searches.repetition(reason)));
   }
 
+  /** In place of `atEnd`, for a caller that searches for a hint only if the tool has not done its job. */
+  endedRun(exitCode: number): ToolRun {
+    this.exitCode = exitCode;
+    return { ...this.runSoFar(/* isStuck */ true), hasFailed: true };
+  }
+
   protected get hasFailed(): boolean {
     const { exitCode = 0, lastError, trace } = this;
-    const isUnconnected = trace.all.length > 0 && trace.all.every(({ kind }) => kind !== 'exchange');
-    return (exitCode !== 0 && exitCode < signalBase) || lastError !== undefined || isUnconnected;
+    return (exitCode !== 0 && exitCode < signalBase) || lastError !== undefined || trace.isUnconnected;
   }
 
   private get isFirstWaitForRecords(): boolean {

@@ -69,14 +69,14 @@ export async function run(context: CliContext, file: string, options: RunOptions
 }
 
 /** `run` for `kafka-lab test`, which prints the result itself. A user who names a test has agreed to run it. */
-export async function compareFile(context: CliContext, file: string, updates: boolean) {
-  const { text, groups, results, differences } = await runBlocksOf(context, file, {
-    yes: true,
-    update: updates,
-    format: 'text',
-  });
+export async function compareFile(context: CliContext, file: string, options: { update: boolean; shell: boolean }) {
+  const ran = await runBlocksOf(context, file, { ...options, yes: true, format: 'text' });
+  const { text, groups, results, allDifferences } = ran;
+  const differences = allDifferences.filter((each) => each.hasFailedAssert || ran.differences.includes(each));
+  // A failed assert must not become the expected output.
+  const updates = options.update && !differences.some(({ hasFailedAssert }) => hasFailedAssert);
   const newText = updates ? updatedText(text, groups, results) : text;
-  if (updates) await update(context, file, text, newText, { format: 'json' });
+  if (updates) await update(context, file, text, newText, { format: 'json', shell: options.shell });
   return { differences, isUpdated: newText !== text };
 }
 

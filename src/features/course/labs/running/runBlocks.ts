@@ -10,6 +10,8 @@ export interface CommandRunner {
   run(command: string): Promise<{ readonly output: string; readonly exitCode: number }>;
   /** What went wrong in the latest call of a tool. */
   lastProblem?: string | undefined;
+  /** How many calls of `kafka-lab assert` have failed so far. */
+  readonly failedAsserts?: number;
 }
 
 /** The output of a command, with a line end if it had none. */
@@ -54,6 +56,8 @@ export function actionsOf({ frontMatter, intro, steps, closing }: Lab, scenario:
 export interface BlockOutput {
   readonly block: ConsoleBlock;
   readonly outputs: readonly string[];
+  /** The indexes of the commands in which an assert has failed. */
+  readonly withFailedAssert?: readonly number[];
 }
 
 /** The output of a command differs from the expected output in the file. */
@@ -64,6 +68,7 @@ export interface Difference {
   readonly lines: readonly string[];
   /** Set if the command prints text that every version may improve. */
   readonly isTeachingText?: true;
+  readonly hasFailedAssert?: true;
 }
 
 export async function runBlock(
@@ -72,13 +77,16 @@ export async function runBlock(
   afterEach: () => void = () => undefined,
 ): Promise<BlockOutput> {
   const outputs: string[] = [];
-  for (const entry of block.entries) {
+  const withFailedAssert: number[] = [];
+  for (const [index, entry] of block.entries.entries()) {
     runner.lastProblem = undefined;
+    const { failedAsserts } = runner;
     const result = await runner.run(entry.command);
+    if (runner.failedAsserts !== failedAsserts) withFailedAssert.push(index);
     outputs.push(withExitRecord(entry, result, runner.lastProblem !== undefined));
     afterEach();
   }
-  return { block, outputs };
+  return { block, outputs, withFailedAssert };
 }
 
 /**
@@ -94,7 +102,7 @@ export function showsOutputOfVariant({ variant }: Scenario, { labels }: ConsoleB
  * @param normalize returns the parts of both texts that are compared; by default everything
  */
 export function differencesOf(
-  { block, outputs }: BlockOutput,
+  { block, outputs, withFailedAssert }: BlockOutput,
   normalize: (command: string, expected: string, actual: string) => readonly [string, string] = (_, ...both) => both,
 ): readonly Difference[] {
   const commandLines = commandLinesOf(block);
@@ -104,7 +112,12 @@ export function differencesOf(
       string,
     ];
     if (expected === withOnlyCausesOf(expected, actual)) return [];
-    const difference = { line: commandLines[index]!, command, lines: differingLines(expected, actual) };
+    const difference = {
+      line: commandLines[index]!,
+      command,
+      lines: differingLines(expected, actual),
+      ...(withFailedAssert?.includes(index) && { hasFailedAssert: true as const }),
+    };
     return [printsTeachingText(command, expected) ? { ...difference, isTeachingText: true as const } : difference];
   });
 }

@@ -20,6 +20,7 @@ import type { ClusterSession } from '../../../../storage/sessions/clusterSession
 import { closeSessions, closeSessionsOf } from '../../../../storage/sessions/openSessions';
 import { KeptFile } from '../../../../storage/store/keptFile';
 import { shellClocks } from '../../../common/command/scripts/shellClock';
+import { shellServers } from '../../../common/command/scripts/shellServers';
 import { parseDirectCall } from './directCall';
 import { createLabCluster, type LabClusterPlan } from './labCluster';
 import { withLineEnd } from './runBlocks';
@@ -82,6 +83,7 @@ export class Sandbox {
 
   /** What went wrong in the latest call of a tool. */
   lastProblem: string | undefined;
+  failedAsserts = 0;
   private readonly workFolder: string;
   private readonly keptFile: KeptFile;
   /** Undefined with --shell. */
@@ -116,13 +118,19 @@ export class Sandbox {
     return this.boxed?.computer.mounts.shown(real) ?? real;
   }
 
-  private readonly runCall = (call: ToolCall): Promise<ToolResult> =>
-    this.host.runCall({
+  private readonly runCall = async (call: ToolCall): Promise<ToolResult> => {
+    const result = await this.host.runCall({
       ...call,
       noteProblem: (problem) => {
         this.lastProblem = problem;
       },
     });
+    if (result.exitCode !== 0 && call.name === 'kafka-lab' && call.argv[0] === 'assert') {
+      const typed = await this.host.readCall([call.name, ...call.argv]);
+      if (!typed?.options.some(({ name }) => name === 'condition')) this.failedAsserts++;
+    }
+    return result;
+  };
 
   private get shell(): LabShell {
     const { shell } = currentHost();
@@ -134,6 +142,7 @@ export class Sandbox {
       shell.startsPrograms ? this.createToolLinks() : '',
       undefined,
       shellClocks.test,
+      async (output) => shellServers(output),
     );
     return this.startedShell;
   }

@@ -1,3 +1,4 @@
+import { PhraseError } from '../../../../base/text/phrase';
 import { consoleText } from '../format/consoleText';
 import { blockFor, type ConsoleBlock, type ConsoleEntry, type ConsoleGroup, type Scenario } from '../format/lab';
 import { readConsoleGroups } from '../format/readLab';
@@ -17,6 +18,7 @@ export interface ScenarioOutput extends Scenario {
  * profiles.
  * @param groups the text's console blocks. Blocks that directly follow each other form a group. The blocks of a group
  * are alternatives for different profiles or variants.
+ * @throws PhraseError if a line of output would not stay output
  */
 export function updatedText(text: string, groups: readonly ConsoleGroup[], results: readonly ScenarioOutput[]): string {
   let updated = text;
@@ -39,7 +41,7 @@ function withGroup(text: string, group: ConsoleGroup, results: readonly Scenario
         block.entries.map(
           (entry, index): ConsoleEntry => ({
             ...entry,
-            expectedOutput: updatedOutput(entry.expectedOutput, actual.outputs[index]!),
+            expectedOutput: updatedOutput(entry, actual.outputs[index]!),
           }),
         ),
       );
@@ -63,8 +65,17 @@ function withGroup(text: string, group: ConsoleGroup, results: readonly Scenario
 }
 
 /** Keeps the expected output if it differs from the printed output only in trailing spaces. */
-function updatedOutput(expected: string, printed: string): string {
-  return trimLineEnds(expected) === trimLineEnds(printed) ? expected : trimLineEnds(printed);
+function updatedOutput({ command, expectedOutput }: ConsoleEntry, printed: string): string {
+  if (trimLineEnds(expectedOutput) === trimLineEnds(printed)) return expectedOutput;
+  // The file would have it as a command, or as the end of the block.
+  const ambiguous = /^(?:\$ | {0,3}(?:```|~~~)).*/m.exec(printed)?.[0];
+  if (ambiguous === undefined) return trimLineEnds(printed);
+  throw new PhraseError([
+    'A console block cannot show the line "{0}" as output. Indent the output of this command with {1}: {2}',
+    ambiguous,
+    "| sed 's/^/    /'",
+    command,
+  ]);
 }
 
 /**

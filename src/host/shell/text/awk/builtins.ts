@@ -6,7 +6,7 @@ import type { Pattern } from '../patterns';
 import type { Memory } from './memory';
 import type { AwkStreams } from './streams';
 import { type Expression, isPlace, type Place } from './syntax';
-import { fatal, formatted, inputValue, numberOf, type Value } from './values';
+import { fatal, formatted, inputValue, limit, numberOf, type Value } from './values';
 
 /** What a function may use of the interpreter. */
 interface RunningProgram {
@@ -146,6 +146,6 @@ export const builtinNames: readonly string[] = Object.keys(builtins);
 /** @throws CommandError */
 export function callBuiltin(awk: RunningProgram, name: string, args: readonly Expression[]): Promise<Value> {
   const [min, max, builtin] = builtins[name]!;
-  if (args.length < min || args.length > max) throw fatal(`${name} cannot have ${args.length} arguments in this shell`);
+  if (args.length < min || args.length > max) throw limit(`${name} cannot have ${args.length} arguments in this shell`);
   return builtin(awk, args);
 }

@@ -1,5 +1,5 @@
 import { Pattern, translatePattern } from '../patterns';
-import { fatal, inputValue, numberOf, stringOf, type Value } from './values';
+import { fatal, inputValue, limit, numberOf, stringOf, type Value } from './values';
 
 /** A variable. A parameter shares the array of the variable that was passed. */
 export interface Cell {
@@ -26,7 +26,7 @@ const missingNames = /^(?:ARGIND|BEGINFILE|ENDFILE|FIELDWIDTHS|FPAT|IGNORECASE|P
 
 /** @throws CommandError for a variable that has a meaning only in GNU's awk */
 export function requireKnownName(name: string): void {
-  if (missingNames.test(name)) throw fatal(`this shell's awk does not have ${name}`);
+  if (missingNames.test(name)) throw limit(`this shell's awk does not have ${name}`);
 }
 
 /** The variables of a program, and its present record. */

@@ -1,7 +1,7 @@
 import { builtinNames } from './builtins';
 import { ExpressionParser } from './expressionParser';
 import { type Expression, isPlace, type Jump, type Program, type Statement } from './syntax';
-import { fatal } from './values';
+import { limit } from './values';
 
 const statementEnds: readonly string[] = [';', '\n', '}', ''];
 const printRedirections: readonly string[] = ['>', '>>', '|'];
@@ -108,6 +108,6 @@ export function parseAwk(source: string): Program {
   const parser = new Parser(source);
   const program = parser.program();
   const missing = [...parser.calledNames].find((name) => !program.functions.has(name) && !builtinNames.includes(name));
-  if (missing) throw fatal(`this shell's awk has no function ${missing}`);
+  if (missing) throw limit(`this shell's awk has no function ${missing}`);
   return program;
 }

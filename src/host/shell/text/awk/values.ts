@@ -1,4 +1,4 @@
-import { CommandError, usageExitCode } from '../../errors';
+import { CommandError, ShellLimit, usageExitCode } from '../../errors';
 import { floatText, integerText, padded, radixes } from '../numberFormats';
 import { awkEscape, escapedCharacter } from '../patterns';
 
@@ -13,6 +13,9 @@ export type Value = number | string | NumericInput | undefined;
 
 /** An error that ends the program. */
 export const fatal = (message: string): CommandError => new CommandError(message, usageExitCode);
+
+/** For what GNU's awk has. */
+export const limit = (message: string): ShellLimit => new ShellLimit(message, usageExitCode);
 
 const numberAtStart = /^\s*[-+]?(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?\s*/i;
 

@@ -1,0 +1,42 @@
+import type { Address } from '../../../../base/protocol/network';
+import type { Message } from '../../../../base/text/phrase';
+import { shellLine } from '../../../../base/text/shell';
+
+// What an unchanged script for real servers needs from `kafka-lab test`. A line break precedes a command.
+
+export const adviceForSetUp = (line: string): Message => [
+  'Put this line into a file for --setup FILE:{0}',
+  `\n${line}`,
+];
+
+/** The usual ports of the first brokers and of ZooKeeper. */
+const isUsualPort = (port: number): boolean => port === 2181 || (port >= 9092 && port <= 9094);
+
+/** The `init` after which a client reaches the first of these servers, and knows the names of all. */
+export function adviceForServers(servers: readonly Address[]): Message {
+  const names = [...new Set(servers.map(({ host }) => host.toLowerCase()))];
+  const { host, port } = servers[0]!;
+  // 29092 gives the other brokers 29093 and 29094.
+  const ports = `${port}`.replace(/(?<=\d)9092$/, '{port}');
+  const oneBroker = ports.includes('{') ? [] : ['--brokers', '1'];
+  const listener = servers.some((each) => isUsualPort(each.port))
+    ? []
+    : [
+        ...oneBroker,
+        ...['listeners', 'advertised.listeners'].flatMap((name) => [
+          '--broker-config',
+          `${name}=PLAINTEXT://${host}:${ports}`,
+        ]),
+      ];
+  return adviceForSetUp(shellLine`kafka-lab init --host-name ${names} ${listener}`);
+}
+
+/** For a program that would reach other computers. */
+export function standInAdvice(name: string): Message {
+  const body = name === 'sudo' ? '"$@"' : 'kafka-lab broker stop 1';
+  return ['Define a function in its place, in a file for --setup FILE. For example:{0}', `\n${name}() { ${body}; }`];
+}
+
+export const shellAdvice: Message = [
+  '--shell runs the script in your bash, where it can reach your real files and servers.',
+];

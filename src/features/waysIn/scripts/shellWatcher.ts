@@ -1,0 +1,192 @@
+import { shortened } from '../../../base/text/columns';
+import type { CommandOutcome } from '../../../base/text/commandOutcome';
+import { firstNames, type Message, type Phrase } from '../../../base/text/phrase';
+import { shellText } from '../../../base/text/shell';
+import type { Obstacle, ScriptWatcher, Site } from '../../../host/shell/scriptWatcher';
+import { adviceForServers, shellAdvice, standInAdvice } from '../../common/command/scripts/setUpAdvice';
+import { nearestCommand } from '../../course/labs/attempt/nearestCommand';
+import type { ScriptOutput } from './scriptOutput';
+import { type Finding, type Place, placeText, type Verdict } from './verdict';
+
+/** A search for a hint takes as long as several commands, and a script may fail on purpose in a loop. */
+const maxHintSearches = 50;
+const maxJobLength = 70;
+const maxNames = 4;
+
+interface Surroundings {
+  /** Undefined for a trial, which needs no hints. */
+  readonly language: string | undefined;
+  /** The user's file for a path of the simulated computer. */
+  readonly usersFileOf: (path: string) => { readonly absolute: string; readonly shown: string } | undefined;
+  readonly clusterProblem: () => Phrase | undefined;
+}
+
+/** Passes what the built-in shell sees to the verdict, with the places that the user knows. */
+export class ShellWatcher implements ScriptWatcher {
+  site: Site | undefined;
+  readonly language: string | undefined;
+  private readonly absentPrograms = new Set<string>();
+  /** The absolute paths of the user's files that the script has read with `.`. */
+  readonly sourcedFiles = new Set<string>();
+  /** The paths for the user, by the names in the script. */
+  readonly shownFiles = new Map<string, string>();
+  /** The first command that cannot run, and that the script expects with `!`. */
+  private expectedObstacle: Place | undefined;
+  private readonly unsetNames = new Set<string>();
+  private killedJob: string | undefined;
+  private hasEnded = false;
+  ending: Pick<Finding, 'place' | 'clusterProblem'> = {};
+  private readonly searchedCommands = new Set<string>();
+  private printingSite: Site | undefined;
+
+  constructor(
+    private readonly verdict: Verdict,
+    private readonly output: ScriptOutput,
+    private readonly surroundings: Surroundings,
+  ) {
+    this.language = surroundings.language;
+  }
+
+  /** See `ScriptEnd`. */
+  get notes(): readonly Phrase[] {
+    const { absentPrograms, expectedObstacle } = this;
+    const notes: Phrase[] = [];
+    if (absentPrograms.size > 0)
+      notes.push([
+        'Note: the script has asked for {0}, which the built-in shell lacks.',
+        [...absentPrograms].join(', '),
+      ]);
+    if (expectedObstacle)
+      notes.push(['Note: the command at {0} cannot run, which its ! expects.', placeText(expectedObstacle)]);
+    const { verdict, killedJob } = this;
+    if (killedJob !== undefined && !verdict.failure)
+      notes.push([
+        'Note: this job was still running at the end, and was killed: {0}',
+        shortened(killedJob.replace(/\s+/g, ' '), maxJobLength),
+      ]);
+    return notes;
+  }
+
+  /** See `ScriptEnd`. */
+  get notesOnInput(): readonly Phrase[] {
+    const notes: Phrase[] = [];
+    const unset = [...this.unsetNames];
+    // Names in lower case are the script's own, and not those of its environment.
+    const variables = unset.filter((name) => /^[A-Z]/.test(name));
+    if (variables.length > 0)
+      notes.push(['Note: not set: {0}. Set variables in a script for --setup FILE.', firstNames(variables, maxNames)]);
+    const argument = unset.find((name) => /^[1-9]/.test(name));
+    if (argument) notes.push(['Note: not set: {0}. Give arguments after --.', `$${argument}`]);
+    return notes;
+  }
+
+  /** Takes a piece of the script's output. */
+  write(bytes: Uint8Array): void {
+    if (this.hasEnded) return;
+    const { site } = this;
+    if (site && site !== this.printingSite) this.output.mark(() => this.placeOf(site)!);
+    this.printingSite = site;
+    this.output.write(bytes);
+  }
+
+  placeOf(site: Site | undefined): Place | undefined {
+    return site && { ...site, file: this.shownFiles.get(site.file) ?? site.file, caller: this.placeOf(site.caller) };
+  }
+
+  wantsHint(words: readonly string[], isAsked: boolean): boolean {
+    const key = `${isAsked} ${shellText(words)}`;
+    const { searchedCommands } = this;
+    if (this.language === undefined || searchedCommands.has(key) || searchedCommands.size >= maxHintSearches)
+      return false;
+    searchedCommands.add(key);
+    return true;
+  }
+
+  noteOutcome(outcome: CommandOutcome, site: Site | undefined): void {
+    const place = this.placeOf(site);
+    this.verdict.noteOutcome(outcome, place);
+    const mayPrint = /^kafka-(?!lab$|console-producer$)/.test(outcome.words[0]!) && !this.verdict.isInSetUp;
+    if (place && mayPrint && site !== this.printingSite) this.output.mark(() => place, { isSilent: true });
+  }
+
+  noteUnhandled(outcome: CommandOutcome, site: Site | undefined, isBeforeAnd: boolean): boolean {
+    const problems = outcome.problems.map((each) => ({
+      ...each,
+      advice: each.advice ?? adviceForFile(each.missingFile),
+    }));
+    this.verdict.noteUnhandled({ ...outcome, problems }, this.placeOf(site), isBeforeAnd);
+    return this.verdict.failure === undefined;
+  }
+
+  noteObstacle(obstacle: Obstacle, site: Site | undefined): void {
+    this.verdict.fail({ reason: ['a command cannot run'], place: this.placeOf(site), ...factsOf(obstacle) });
+  }
+
+  noteExpected(site: Site | undefined): void {
+    this.expectedObstacle ??= this.placeOf(site);
+  }
+
+  noteUnset(name: string): void {
+    this.unsetNames.add(name);
+  }
+
+  /** What they print from now on is not part of the script's output. */
+  noteLeftJobs(): void {
+    this.hasEnded = true;
+  }
+
+  noteKilledJob(command: string): void {
+    this.killedJob ??= command;
+  }
+
+  noteAbsentProgram(name: string): void {
+    this.absentPrograms.add(name);
+  }
+
+  noteScriptFile(name: string, path: string, isSourced: boolean): void {
+    const file = this.surroundings.usersFileOf(path);
+    if (file) this.shownFiles.set(name, file.shown);
+    if (file && isSourced) this.sourcedFiles.add(file.absolute);
+  }
+
+  noteEnd(exitCode: number, site: Site | undefined): void {
+    if (exitCode === 0 || this.verdict.failure || this.language === undefined)
+      this.ending = { place: this.placeOf(site) };
+    else this.ending = { place: this.placeOf(site), clusterProblem: this.surroundings.clusterProblem() };
+  }
+}
+
+function factsOf(obstacle: Obstacle): Partial<Finding> {
+  switch (obstacle.kind) {
+    case 'program':
+      return {
+        message: ['The built-in shell has no program {0}.', obstacle.name],
+        hint: adviceForProgram(obstacle.name),
+      };
+    case 'host':
+      return { message: ['This cluster has no host {0}.', obstacle.host], hint: adviceForServers([obstacle]) };
+    case 'limit':
+      return { message: obstacle.message, hint: shellAdvice };
+    case 'mistake':
+      return { message: obstacle.message, hint: adviceForFile(obstacle.missingFile) };
+    case 'endless-wait':
+      return {
+        reason: ['a tool would wait for ever'],
+        hint: ['Give a consumer --timeout-ms or --max-messages, or end the tool with timeout or kill.'],
+      };
+  }
+}
+
+/** The user's computer may have this file, so its absence needs a reason. */
+function adviceForFile(path: string | undefined): Message | undefined {
+  if (!path?.startsWith('/') || path.startsWith('/test/')) return undefined;
+  return ['A test sees no real file by its absolute path. Create the file or its folder in a script for --setup FILE.'];
+}
+
+function adviceForProgram(name: string): Message {
+  // --shell refuses these too.
+  if (/^(?:ssh|systemctl|kubectl)$/.test(name)) return standInAdvice(name);
+  const meant = nearestCommand(name);
+  if (meant !== undefined) return ['Did you mean {0}?', meant];
+  return shellAdvice;
+}

@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { Project } from './project';
+
+/** The diff between the outputs of two scripts. */
+async function diffOf(before: string, after: string): Promise<readonly string[]> {
+  const project = new Project({ 'a.sh': before });
+  await project.outputOf('a.sh');
+  project.write('a.sh', after);
+  const [{ diff, passed }] = (await project.test('a.sh')) as [{ diff: readonly string[]; passed: boolean }];
+  expect(passed).toBe(diff.length === 0);
+  return diff;
+}
+
+test.each([
+  ["echo '[2026-01-01 00:00:00,000] WARN a'", "echo '[2026-01-01 00:00:01,500] WARN a'"],
+  ["printf 'a\\r\\nwaiting\\r'", "printf 'a\\nwaiting\\r'"],
+  ["printf '\\xef\\xbb\\xbfa'", 'echo a'],
+  ["printf '\\xff\\xfea\\xb0'", "printf '\\xff\\xfea\\xb0'"],
+  [
+    "printf -- '--- kafka-lab test expects these errors ---\\na'",
+    "printf -- '--- kafka-lab test expects these errors ---\\na'",
+  ],
+])('the output of %s agrees with that of %s', async (before, after) => {
+  expect(await diffOf(before, after)).toEqual([]);
+});
+
+test('a byte that is not UTF-8 counts, and so does a time inside a line', async () => {
+  expect((await diffOf("printf '\\xb0\\xa1'", "printf '\\xb3\\xaa'")).slice(1)).toEqual([
+    '- \\xb0\\xa1',
+    '+ \\xb3\\xaa',
+  ]);
+  expect(await diffOf("echo 'at [2026-01-01 00:00:00,000]'", "echo 'at [2026-01-01 00:00:01,000]'")).toHaveLength(3);
+});
+
+test('each part of a diff stands below the command that has printed it, also that of a job', async () => {
+  const script = (word: string) => `{ sleep 2; echo late ${word}; } &\nseq 3\necho ${word}\nsleep 5`;
+  expect(await diffOf(script('old'), script('new'))).toEqual([
+    ...['  a.sh:3: $ echo new', '- old', '+ new'],
+    ...['  a.sh:1: $ echo late new', '- late old', '+ late new'],
+  ]);
+});
+
+test('missing lines stand below the tool that prints nothing now', async () => {
+  const list = 'kafka-topics --bootstrap-server localhost:9092 --list | grep t';
+  const script = (line: string) => `${line} > /dev/null\necho topics\n${list}\necho end`;
+  const create = list.replace('--list | grep t', '--create --topic t');
+  expect(await diffOf(script(create), script('true'))).toEqual([`  a.sh:3: $ ${list}`, '- t']);
+});
