@@ -31,6 +31,6 @@ export async function tryScript<Facts>(
 }
 
 function inOneLine({ reason, place, message }: Finding): Phrase {
-  const located: Phrase = place ? ['{0} ({1})', reason, placeText(place)] : reason;
-  return message === undefined ? located : ['{0}: {1}', located, message];
+  const facts = [place && placeText(place), message].filter((fact) => fact !== undefined);
+  return facts.length === 0 ? reason : ['{0} ({1})', reason, facts.reduce((one, other) => ['{0}: {1}', one, other])];
 }
