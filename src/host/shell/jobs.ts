@@ -160,7 +160,7 @@ const kill: Command = async (context, args) => {
       continue;
     }
     const job = jobNamed(state, name);
-    const mayBeServer = !job && context.session.tools.servers && /^\d+$/.test(name);
+    const mayBeServer = (!job || hasEnded(job.task)) && context.session.tools.servers && /^\d+$/.test(name);
     if (mayBeServer && (await (await import('./commands/processPrograms')).signalServer(context, name, signal)))
       continue;
     if (!job || hasEnded(job.task)) {

@@ -71,6 +71,14 @@ export async function runToolInShell(context: Context, name: string, args: reado
     const exitCode = await runWithState(command, () => session.tools.run(call, streams));
     streams.output.flush();
     for (const outcome of outcomes) noteOutcome(context, outcome);
+    if (
+      exitCode === 0 &&
+      context.state.isJob &&
+      name.endsWith('-server-start') &&
+      session.tools.servers &&
+      argv[0] !== '-daemon'
+    )
+      await (await import('./commands/processPrograms')).noteServerOfJob(context, name, argv[0]!);
     return exitCode;
   } finally {
     task.isInTool = false;

@@ -27,3 +27,11 @@ test("ps and pgrep also show the script's jobs", async () => {
   const script = 'sleep 9 & ps -o args= -p $!; [ $(pgrep -f sleep) = $! ] && wait; pgrep -f sleep || echo ended';
   expect(await outputOf(script)).toBe('sleep 9\nended\n');
 });
+
+test('$! is the id of a server that a job has started', async () => {
+  const script = `set -e; kafka-lab broker config 1 > one; kafka-lab broker stop 1
+    nohup kafka-server-start one > log & pid=$!
+    sleep 10; kill -0 $pid; [ $(pgrep -f 'Kafka one') = $pid ]
+    kill -9 $pid; kafka-lab assert 'broker 1 killed'; kill -0 $pid 2> /dev/null || echo gone`;
+  expect(await outputOf(script)).toBe('gone\n');
+});

@@ -54,6 +54,7 @@ export const scriptSentences = {
   'A test sees no real file by its absolute path. Create the file or its folder in a script for --setup FILE.':
     '테스트에서는 절대 경로로 실제 파일에 접근할 수 없습니다. --setup FILE로 지정하는 스크립트에서 그 파일이나 폴더를 만드세요.',
   'It cannot load the class {0}.': '{0} 클래스를 불러올 수 없습니다.',
+  '--{0} has no value, so it has taken {1} for one.': '--{0}에 값이 없어서 {1}{을/를} 값으로 받았습니다.',
   'It has no arguments.': '인자가 없습니다.',
   'It has reached no broker.': '어느 브로커에도 연결하지 못했습니다.',
   'It was stopped before its end.': '끝나기 전에 중단되었습니다.',

@@ -54,7 +54,9 @@ export class TestPrinter {
     context.out(`${verdict}  ${name}  ${localized(context, joinPhrases(remarksOn(result), '{0}, {1}')!)}`);
     const report = reportOf(result, userTranslator(context));
     for (const line of report) this.printReportLine(line);
-    for (const note of notesOn(result)) this.printReportLine({ kind: 'context', text: localized(context, note) });
+    const notes = notesOn(result);
+    if (report.length > 0 && notes.length > 0) context.out('');
+    for (const note of notes) this.printReportLine({ kind: 'context', text: localized(context, note) });
     this.isAfterBlankLine = report.length > 0;
     if (this.isAfterBlankLine) context.out('');
   }

@@ -1,9 +1,10 @@
-import type { ShellServers } from '../../interfaces/shell';
+import type { ServerProcess, ShellServers } from '../../interfaces/shell';
 import { runWithState } from '../../process/commandState';
 import { nullChannel } from '../channels';
 import { type Command, type Context, print, printError, printLines } from '../context';
 import { CommandError, ShellLimit, usageExitCode } from '../errors';
 import { signalNamed } from '../signals';
+import type { Task } from '../tasks';
 import { Pattern, translatePattern } from '../text/patterns';
 import { noteObstacle } from '../watching';
 import { parseGnuOptions } from './options';
@@ -24,10 +25,30 @@ function askServers<T>({ session, state, process }: Context, ask: (servers: Shel
   return runWithState(command, () => session.tools.servers!(session.own.streams.output).then(ask));
 }
 
+/** In a test or a lab, a start script returns when its server runs. `$!` must then stand for the server. */
+const serverIdsByJob = new WeakMap<Task, number>();
+
+/** Call it after a job has started a server with this tool and this file. */
+export async function noteServerOfJob(context: Context, tool: string, file: string): Promise<void> {
+  const isStarted = ({ commandLine }: ServerProcess) =>
+    tool.startsWith('zookeeper-')
+      ? commandLine.includes('QuorumPeerMain')
+      : commandLine.endsWith(`kafka.Kafka ${file}`);
+  const ids = await askServers(context, ({ processes }) => processes.filter(isStarted).map(({ id }) => id));
+  if (ids.length > 0) serverIdsByJob.set(context.task, Math.max(...ids));
+}
+
+/** The servers, with the id of their job if they have one. */
+async function serversOf(context: Context): Promise<readonly ServerProcess[]> {
+  const jobOf = (id: number) => context.state.jobs.find(({ task }) => serverIdsByJob.get(task) === id);
+  const servers = await askServers(context, ({ processes }) => processes);
+  return servers.map((server) => ({ ...server, id: jobOf(server.id)?.id ?? server.id }));
+}
+
 /** The shell, its running jobs and the servers, in the order of their ids. */
 async function processesOf(context: Context): Promise<readonly Process[]> {
   const { system, jobs } = context.state;
-  const servers = await askServers(context, ({ processes }) => processes);
+  const servers = await serversOf(context);
   const running = jobs.filter(
     ({ task, text }) => task.exitCode === undefined && task.signal === undefined && text !== '',
   );
@@ -159,7 +180,7 @@ export const processPrograms: Readonly<Record<string, Command>> = { nc, pgrep, p
 
 /** `kill` for the id of a server. Returns false if no server has that id. @throws CommandError */
 export async function signalServer(context: Context, id: string, signal: string): Promise<boolean> {
-  const server = await askServers(context, ({ processes }) => processes.find((each) => `${each.id}` === id));
+  const server = (await serversOf(context)).find((each) => `${each.id}` === id);
   if (!server || signal === '0') return server !== undefined;
   const words = server.commandFor(signalNamed(signal));
   if (!words) throw new ShellLimit(`this shell cannot send ${signalNamed(signal)} to a server`);

@@ -120,6 +120,7 @@ describe('a tool', () => {
   test.each([
     [createPay, 'kafka-topics: TopicExistsException'],
     [`${topics} --create`, 'kafka-topics: InvalidArguments'],
+    [`${topics} --create --topic $EMPTY --partitions 3`, 'kafka-topics: MissingValue'],
     ['kafka-topics', 'kafka-topics: InvalidArguments'],
     [`${starve}; echo a | ${producer} || true`, 'kafka-console-producer: NotEnoughReplicasException'],
     [`${starve}; kafka-producer-perf-test ${load}`, 'kafka-producer-perf-test: TimeoutException'],

@@ -23,12 +23,23 @@ export function noteEndOfTool({ words, parsed, trace, lines }: ToolRun, exitCode
   const outcome = currentCommand().outcome!;
   if (parsed && parsed.kind !== 'ok') return noteRefusedArguments(parsed, words);
   if (outcome.problems.length > 0) return;
-  if (trace.isUnconnected) noteError('NoConnection', ['It has reached no broker.']);
+  const swallowed = parsed?.reading && optionWithOptionAsValue(parsed.reading);
+  if (swallowed)
+    noteError('MissingValue', ['--{0} has no value, so it has taken {1} for one.', swallowed.name, swallowed.value!]);
+  else if (trace.isUnconnected) noteError('NoConnection', ['It has reached no broker.']);
   else if (isSignalExitCode(exitCode)) {
     const tool = readKafkaCall(words)?.tool ?? words[0];
     if (!endlessTool.test(tool)) noteError('Interrupted', ['It was stopped before its end.']);
   } else if (exitCode !== 0) noteError('Failed', lines.at(-1) ?? ['exits with {0}', exitCode]);
 }
+
+/** With an empty variable, `--topic $TOPIC --partitions 3` creates a topic named "--partitions", as in Kafka. */
+function optionWithOptionAsValue({ grammar, given }: Reading) {
+  const names = Array.isArray(grammar) ? grammar.map(({ name }) => `--${name}`) : [];
+  return given.find(({ value, at, valueAt }) => value !== undefined && valueAt !== at && names.includes(value));
+}
+
+type Reading = NonNullable<NonNullable<ToolRun['parsed']>['reading']>;
 
 function noteRefusedArguments(
   parsed: Exclude<ToolRun['parsed'], undefined | { kind: 'ok' }>,
