@@ -9,13 +9,22 @@ const rareModules = [
   /^src\/features\/(?:advice|course\/(?:drills|exams|labs|learn|practice|share))\//,
   /^src\/features\/\w+\/(?:checks|commandsOnPath|completion|copies|docker|scripts|servers|watch)\//,
   /^src\/features\/(?:operations\/setup\/initFromCompose|views\/picture\/(?:pageText|serve|svg))\.ts$/,
-  /^src\/(?:host\/shell\/commands\/processPrograms|features\/common\/command\/scripts\/shellServers)\.ts$/,
+  /^src\/host\/shell\/commands\/processPrograms\.ts$/,
   /^src\/site\/(?:accident\/accidentFilm|lesson\/practiceLesson)\.ts$/,
   /^src\/kafka\/tools\/(?!(?:topics|console-producer|console-consumer)\/)[^/]+\/run\.ts$/,
 ];
 
 /** These are rare even with a static import. The first script loads them when it uses one of their exports. */
-const lazyModules = /^src\/features\/otherClusters\/copies\//;
+const lazyModules = [
+  /^src\/features\/otherClusters\/copies\//,
+  /^src\/features\/course\/(?:drills\/commands\/(?:hint|requests)|exams\/takeExam)\.ts$/,
+  /^src\/host\/shell\/(?:text\/awk\/awk|text\/bc|commands\/jqProgram)\.ts$/,
+  /^src\/entry\/(?:runToolInTest|withOutcome)\.ts$/,
+  /^src\/features\/common\/command\/(?:toolRuns\/toolOutcome|scripts\/(?:setUpAdvice|shellServers))\.ts$/,
+];
+
+/** @param {string} path */
+const isLazy = (path) => lazyModules.some((lazy) => lazy.test(path));
 
 /** Both scripts have their own copy of these. A table would keep all their exports, also the unused ones. */
 const copiedModules = /^node_modules\/valibot\/|^[\w-]+:/;
@@ -81,8 +90,7 @@ export async function buildWorker(entry, latePlugin) {
   const early = reachedFrom(
     graph,
     [entry],
-    (path, kind) =>
-      lazyModules.test(path) || (kind === 'dynamic-import' && rareModules.some((rare) => rare.test(path))),
+    (path, kind) => isLazy(path) || (kind === 'dynamic-import' && rareModules.some((rare) => rare.test(path))),
   );
   const rare = reachedFrom(graph, early.outside, (path) => early.inside.has(path) && !copiedModules.test(path));
   /** @type {(contents: string, plugin: import('esbuild').Plugin) => ReturnType<typeof bundle>} */
@@ -94,9 +102,7 @@ export async function buildWorker(entry, latePlugin) {
       fromOtherScript(graph, early.outside, async (index) => {
         const path = early.outside[index] ?? '';
         const loading = `require('./src/host/browser/parts').loadLibrary('rare')[${index}]()`;
-        return lazyModules.test(path)
-          ? lazyExports(loading, await exportedNames(path))
-          : `module.exports = ${loading};`;
+        return isLazy(path) ? lazyExports(loading, await exportedNames(path)) : `module.exports = ${loading};`;
       }),
     ),
     build(

@@ -15,9 +15,7 @@ test('the commands need nothing of Node, and use socket files only after require
     'src/features/course/labs/real/brokerRequests.ts',
     'src/features/otherClusters/copies/original.ts',
     'src/features/views/picture/serve.ts',
-    'src/features/waysIn/scripts/inBash.ts',
     'src/features/waysIn/scripts/inBuiltInShell.ts',
-    'src/features/waysIn/scripts/scriptRun.ts',
     'src/features/waysIn/serve/serve.ts',
     'src/features/waysIn/serve/wireServer.ts',
   ]);

@@ -7,6 +7,7 @@ import { toolNames } from '../../../kafka/tools/registry';
 import type { CliContext } from '../../common/command/context';
 import { shellClocks } from '../../common/command/scripts/shellClock';
 import { shellDisks } from '../../common/command/scripts/shellDisks';
+import { shellServers } from '../../common/command/scripts/shellServers';
 import { commandNames, linkFolder } from '../../common/commandsOnPath/links';
 import { clusterKind } from '../../operations/docker/clusterKind';
 
@@ -98,7 +99,7 @@ export function shellTools(context: CliContext): PromptTools {
       return expectsCompose;
     },
     disks: shellDisks,
-    servers: async (output) => (await import('../../common/command/scripts/shellServers')).shellServers(output),
+    servers: async (output) => shellServers(output),
     clock: currentHost().isInstalled ? shellClocks.user : shellClocks.page,
   };
 }

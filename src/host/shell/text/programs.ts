@@ -18,8 +18,9 @@ export const textPrograms: Readonly<Record<string, Command>> = {
   ...endPrograms,
   ...lineTools,
   ...wholeFileTools,
-  awk,
-  bc,
+  // The web app loads these two at their first call.
+  awk: (context, args) => awk(context, args),
+  bc: (context, args) => bc(context, args),
   date,
   egrep: (context, args) => grep(context, ['-E', ...args]),
   fgrep: (context, args) => grep(context, ['-F', ...args]),
