@@ -6,6 +6,7 @@ import { toolReporter } from '../features/views/changes/reporter';
 import { currentCommand } from '../host/process/commandState';
 import type { Streams } from '../host/terminal/streams';
 import { readToolCall } from '../kafka/tools/readToolCall';
+import { openSessions } from '../storage/sessions/openSessions';
 import { type OpenContext, runTool } from './runTool';
 import { noteSearches } from './runToolWithHint';
 
@@ -33,7 +34,7 @@ export async function runToolInTest(
     (error: unknown) => reportFailure(error, streams, english),
   );
   const run = watcher.endedRun(exitCode);
-  noteEndOfTool(run, exitCode);
+  noteEndOfTool(run, exitCode, openSessions().at(-1)?.view);
   if (outcome!.needsHint) {
     const slip = await searches.slip(run);
     outcome!.hint = slip?.isCause ? slip.text : ((await searches.hint(run)) ?? slip?.text);

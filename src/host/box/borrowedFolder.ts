@@ -132,8 +132,10 @@ export class BorrowedFolder {
     if (paths.sep !== '/' || !unlessFailed(() => files.entryIfExists(real)?.isSymbolicLink())) return undefined;
     const way = relativePath(paths, files.realPath(paths.dirname(real)), files.realPath(real));
     const target = paths.resolve(paths.dirname(path), way);
-    const fetched = target.startsWith(this.top + paths.sep) ? this.fetch(target) : undefined;
-    return fetched !== undefined && files.exists(fetched) ? fetched : undefined;
+    const copy = target.startsWith(this.top + paths.sep) ? this.fetch(target) : undefined;
+    // Inside a folder that is the copy of a link, the same way may lead to another file.
+    const source = copy === undefined ? undefined : (this.sources.get(copy) ?? this.sourceOf(copy));
+    return source !== undefined && files.realPath(source) === files.realPath(real) ? copy : undefined;
   }
 
   /** The folder to which a copied link leads, unless the script has replaced the link. */

@@ -12,6 +12,8 @@ export interface Site {
   readonly command: string;
   /** The statement that has called the function or the file around this one. */
   readonly caller: Site | undefined;
+  /** That call stands before `||` or `&&`, which does not handle a failure in here. */
+  readonly isCalledInList?: boolean | undefined;
 }
 
 /** Why the shell itself cannot run a command. */
@@ -65,6 +67,8 @@ export interface Watch {
   readonly site?: Site | undefined;
   /** The `caller` of the next site. */
   readonly caller?: Site | undefined;
+  /** See `Site`. */
+  readonly isCalledInList?: boolean;
   /** Gets the failure of each statement directly inside `site`. */
   readonly last: { failure?: { readonly site: Site; readonly exitCode: number } | undefined };
   readonly question?: Question | undefined;

@@ -18,7 +18,9 @@ export async function atSite(context: Context, { pipelines, source, isJob }: Sta
   const line = context.trap && !context.isInFunction ? undefined : pipelines[0]?.commands[0]?.line;
   // The text of `bash -c` is a part of its caller's line.
   const site =
-    file === undefined ? { ...watch.caller!, command: source } : { file, line, command: source, caller: watch.caller };
+    file === undefined
+      ? { ...watch.caller!, command: source }
+      : { file, line, command: source, caller: watch.caller, isCalledInList: watch.isCalledInList };
   const last: Watch['last'] = {};
   session.watcher!.site = site;
   let exitCode = 1;
@@ -40,7 +42,8 @@ export function calledWatch(watch: Watch | undefined): Watch | undefined {
   if (!watch) return undefined;
   let { question } = watch;
   while (question?.kind === '||' || question?.kind === '&&') question = question.outer;
-  return { ...watch, caller: watch.site, question };
+  const isCalledInList = watch.isCalledInList === true || question !== watch.question;
+  return { ...watch, caller: watch.site, question, isCalledInList };
 }
 
 /** Runs commands whose exit code the script reads, and then decides which of their failures it has handled. */

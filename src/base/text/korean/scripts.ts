@@ -55,6 +55,8 @@ export const scriptSentences = {
     '테스트에서는 절대 경로로 실제 파일에 접근할 수 없습니다. --setup FILE로 지정하는 스크립트에서 그 파일이나 폴더를 만드세요.',
   'It cannot load the class {0}.': '{0} 클래스를 불러올 수 없습니다.',
   '--{0} has no value, so it has taken {1} for one.': '--{0}에 값이 없어서 {1}{을/를} 값으로 받았습니다.',
+  'It has read nothing, because there is no topic {0}.': '{0} 토픽이 없어서 아무것도 읽지 못했습니다.',
+  'It has read nothing, because its group has no coordinator.': '그룹 코디네이터가 없어서 아무것도 읽지 못했습니다.',
   'It has no arguments.': '인자가 없습니다.',
   'It has reached no broker.': '어느 브로커에도 연결하지 못했습니다.',
   'It was stopped before its end.': '끝나기 전에 중단되었습니다.',
@@ -105,6 +107,8 @@ export const scriptSentences = {
   'Note: not set: {0}. Give arguments after --.': '참고: {0} 값이 없습니다. 인자는 -- 뒤에 쓰세요.',
   'Note: a test begins without topics. Create them in a script for --setup FILE.':
     '참고: 테스트는 토픽 없이 시작합니다. 필요한 토픽은 --setup FILE로 지정하는 스크립트에서 만드세요.',
+  'Note: || and && handle no failure inside a function or a file. Use if.':
+    '참고: ||와 &&는 함수나 파일 안의 실패를 처리하지 않습니다. if를 쓰세요.',
   'Other errors: {0}': '그 밖의 오류: {0}개',
   'The last output:': '마지막 출력:',
   'Saved as expected: {0}': '예상된 오류로 저장함: {0}',

@@ -1,6 +1,7 @@
 import { toBytes } from '../../../base/bytes';
 import { jsonValueOf } from '../../../base/schemas';
-import type { CommandOutcome } from '../../../base/text/commandOutcome';
+import { storedWords } from '../../../base/secrets/storedWords';
+import type { CommandOutcome, Problem } from '../../../base/text/commandOutcome';
 import { shellQuote, shellText } from '../../../base/text/shell';
 import { hasName } from '../../../host/box/borrowedFolder';
 import { currentHost, fileSystem } from '../../../host/host';
@@ -10,6 +11,7 @@ import { outcomeFileVariable, outcomeLanguageVariable } from '../../../host/proc
 import { optionsInFirstLine } from '../../../host/shell/commands/scripts';
 import { bytesOf, textOf } from '../../../host/shell/rawBytes';
 import { homeFolderName } from '../../../storage/locations/clusterPaths';
+import { conditionAdvice } from '../../common/command/scripts/setUpAdvice';
 import { choiceVariables } from '../../common/command/scripts/testedScript';
 import { launcherOf } from '../../common/commandsOnPath/links';
 import { currentClusterProblem } from './clusterProblem';
@@ -19,6 +21,7 @@ import { type Place, Verdict } from './verdict';
 
 /** The line that follows the outcomes of the set-up in their file. */
 const endOfSetUp = 'end of the set-up';
+const startName = 'start';
 
 /**
  * `--shell`: runs a script with `kafka-lab shell FILE`, in its real folder and with the user's rights. Its process can
@@ -29,7 +32,7 @@ export const inBash: ScriptShell = async (context, script, { scratch }) => {
   const support = currentHost().processes.programSupport!();
   const inScratch = (name: string) => join(scratch, name);
   const [start, outcomes, setUpOutput, temporary] = [
-    inScratch('start'),
+    inScratch(startName),
     inScratch('outcomes'),
     inScratch('set-up-output'),
     inScratch('tmp'),
@@ -67,7 +70,7 @@ export const inBash: ScriptShell = async (context, script, { scratch }) => {
   const sourceLines =
     `${script.setUp?.text ?? ''}\n${script.text}`.match(/^(?:[^#\n]*[\s;&|({])?(?:\.|source)\s.*/gm) ?? [];
   const hasSourced = (path: string) => sourceLines.some((line) => hasName(line, basename(path)));
-  return { verdict, output, notes: [], notesOnInput: [], usedFiles: [], hasSourced };
+  return { verdict, output, notes: [], notesForFailure: [], usedFiles: [], hasSourced };
 };
 
 /** Only the permission to start real programs is meant for the script too. */
@@ -76,7 +79,10 @@ function withoutUsersSettings(): Record<string, string | undefined> {
   return Object.fromEntries(Object.entries(currentCommand().environment).filter(([name]) => isKept(name)));
 }
 
-/** What bash runs before the script. The bash that starts `kafka-lab shell` reads it too, and must skip it. */
+/**
+ * What bash runs before the script. The bash that starts `kafka-lab shell` reads this file too, and skips it. The
+ * script's own bash empties it, because with a compose file, each inner script would read it again.
+ */
 function startLines(
   { text, setUp, folder }: TestScript,
   scratch: string,
@@ -87,7 +93,7 @@ function startLines(
     const options = optionsInFirstLine(script);
     return options.length > 0 ? [shellText(['set', ...options])] : [];
   };
-  const lines = ['case $- in *c*) return 0 ;; esac', 'unset BASH_ENV'];
+  const lines = ['case $- in *c*) return 0 ;; esac', 'unset BASH_ENV', `: > ${shellQuote(join(scratch, startName))}`];
   if (setUp) {
     // bash reads neither a byte order mark nor the line ends of Windows.
     const isPlain = textOf(fileSystem().read(setUp.absolutePath)) === setUp.text;
@@ -120,14 +126,17 @@ function verdictOf(outcomeLines: string, script: TestScript): Verdict {
     if (!outcome || (outcome.exitCode === undefined && ended.has(shellText(outcome.words)))) continue;
     const source = verdict.isInSetUp ? script.setUp! : { path: script.path ?? script.name, text: script.text };
     const place = outcome.problems.length > 0 ? placeOf(outcome.words, source) : undefined;
-    // Here no `!` can expect that a release lacks an option, so a golden file may.
-    const problems = outcome.problems.map((problem) =>
-      problem.severity === 'unknown-option' ? { ...problem, severity: 'error' as const } : problem,
-    );
+    const problems = outcome.problems.map(asInBash);
     verdict.noteOutcome({ ...outcome, problems }, place);
     if (problems.length > 0) verdict.noteUnhandled({ ...outcome, problems }, place);
   }
   return verdict;
+}
+
+function asInBash(problem: Problem): Problem {
+  // No `!` can expect that a release lacks an option, so a golden file may.
+  if (problem.severity === 'unknown-option') return { ...problem, severity: 'error' };
+  return problem.severity === 'failed-assert' ? { ...problem, advice: conditionAdvice } : problem;
 }
 
 /** The line is known only if a single one has all words of the command. */
@@ -136,5 +145,9 @@ function placeOf(words: readonly string[], { path, text }: { readonly path: stri
   const fitting = [...lines.keys()].filter(
     (at) => !/^\s*#/.test(lines[at]!) && words.every((word) => lines[at]!.includes(word)),
   );
-  return { file: path, line: fitting.length === 1 ? fitting[0]! + 1 : undefined, command: shellText(words) };
+  return {
+    file: path,
+    line: fitting.length === 1 ? fitting[0]! + 1 : undefined,
+    command: shellText(storedWords(words)),
+  };
 }

@@ -93,7 +93,7 @@ export const inBuiltInShell: ScriptShell = async (context, script, { scratch, ke
     verdict,
     output: verdict.isInSetUp ? printedBySetUp : printed,
     notes: watcher.notes,
-    notesOnInput: watcher.notesOnInput,
+    notesForFailure: watcher.notesForFailure,
     usedFiles: borrowed?.copiedFiles ?? [],
     hasSourced: (path) => watcher.sourcedFiles.has(path),
   };

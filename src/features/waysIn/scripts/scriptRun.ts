@@ -43,8 +43,8 @@ export interface ScriptEnd {
   readonly output: ScriptOutput;
   /** Why the script may pass without doing its job. */
   readonly notes: readonly Phrase[];
-  /** What the script may need from its caller, in case it fails or does nothing. */
-  readonly notesOnInput: readonly Phrase[];
+  /** What may help if the script fails, or if it does nothing. */
+  readonly notesForFailure: readonly Phrase[];
   /** The user's files that the script has used. */
   readonly usedFiles: readonly string[];
   /** Whether the script has read the file at this absolute path with `.`. */

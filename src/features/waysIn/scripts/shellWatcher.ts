@@ -1,5 +1,5 @@
 import { shortened } from '../../../base/text/columns';
-import type { CommandOutcome } from '../../../base/text/commandOutcome';
+import { type CommandOutcome, meansCannotRun } from '../../../base/text/commandOutcome';
 import { firstNames, type Message, type Phrase } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
 import type { Obstacle, ScriptWatcher, Site } from '../../../host/shell/scriptWatcher';
@@ -35,6 +35,7 @@ export class ShellWatcher implements ScriptWatcher {
   private readonly unsetNames = new Set<string>();
   private killedJob: string | undefined;
   private hasEnded = false;
+  private hasFailedInList = false;
   ending: Pick<Finding, 'place' | 'clusterProblem'> = {};
   private readonly searchedCommands = new Set<string>();
   private printingSite: Site | undefined;
@@ -68,8 +69,9 @@ export class ShellWatcher implements ScriptWatcher {
   }
 
   /** See `ScriptEnd`. */
-  get notesOnInput(): readonly Phrase[] {
+  get notesForFailure(): readonly Phrase[] {
     const notes: Phrase[] = [];
+    if (this.hasFailedInList) notes.push(['Note: || and && handle no failure inside a function or a file. Use if.']);
     const unset = [...this.unsetNames];
     // Names in lower case are the script's own, and not those of its environment.
     const variables = unset.filter((name) => /^[A-Z]/.test(name));
@@ -110,6 +112,8 @@ export class ShellWatcher implements ScriptWatcher {
   }
 
   noteUnhandled(outcome: CommandOutcome, site: Site | undefined, isBeforeAnd: boolean): boolean {
+    this.hasFailedInList ||=
+      site?.isCalledInList === true && outcome.exitCode !== 0 && !outcome.problems.some(meansCannotRun);
     const problems = outcome.problems.map((each) => ({
       ...each,
       advice: each.advice ?? adviceForFile(each.missingFile),

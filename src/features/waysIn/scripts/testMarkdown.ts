@@ -1,5 +1,6 @@
 import { countPhrase } from '../../../base/text/phrase';
 import type { CliContext } from '../../common/command/context';
+import { conditionAdvice } from '../../common/command/scripts/setUpAdvice';
 import { compareFile } from '../../course/labs/commands/run';
 import type { PendingResult } from './testResult';
 
@@ -19,10 +20,14 @@ export async function testMarkdown(
   const withAssert = differences.find(({ hasFailedAssert }) => hasFailedAssert);
   if (withAssert) {
     const printed = withAssert.lines.filter((line) => line.startsWith('+')).map((line) => line.slice(2));
-    const hint = ['An assert that may fail, as in a loop that polls, needs --condition.'] as const;
     return {
       ...result,
-      failure: { reason: ['an assert fails'], place: placeOf(withAssert), message: printed.join('\n'), hint },
+      failure: {
+        reason: ['an assert fails'],
+        place: placeOf(withAssert),
+        message: printed.join('\n'),
+        hint: conditionAdvice,
+      },
     };
   }
   if (update || differences.length === 0) return { ...result, failure: undefined };

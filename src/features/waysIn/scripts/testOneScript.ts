@@ -89,7 +89,7 @@ export async function testOneScript(context: CliContext, path: string, options: 
 
 function notesOf(end: ScriptResult<Facts>, { setUp }: TestScript, hasFailed: boolean): readonly Phrase[] {
   const { verdict, facts } = end;
-  const notes = [...end.notes, ...(hasFailed || !verdict.hasCalledUs ? end.notesOnInput : [])];
+  const notes = [...end.notes, ...(hasFailed || !verdict.hasCalledUs ? end.notesForFailure : [])];
   if (hasFailed && verdict.errors.length > 0 && !setUp && facts?.hasTopics === false)
     notes.push(['Note: a test begins without topics. Create them in a script for --setup FILE.']);
   return notes;

@@ -41,6 +41,16 @@ test.each([
 
 testSetUp('--shell');
 
+test('with --shell and a compose file, an inner script does not run the set-up again', async () => {
+  const project = new Project({
+    'c.yml': 'services:\n  k:\n    image: apache/kafka:4.1.0\n    container_name: k\n    ports: ["9092:9092"]\n',
+    'before.sh': 'kafka-lab init --compose c.yml',
+    'a.sh': '# This comment has --compose.\nbash inner.sh',
+    'inner.sh': "docker ps --format '{{.Names}}'",
+  });
+  expect(await project.outputOf('a.sh', '--shell --setup before.sh')).toBe('k\n');
+});
+
 test('with --shell, a script that never ends fails, and a job that it leaves behind does not', async () => {
   const project = new Project({ 'a.sh': 'tail -f /dev/null', 'b.sh': 'tail -f /dev/null &' });
   expect(await project.test('a.sh --shell --timeout 2')).toMatchObject([

@@ -51,6 +51,12 @@ describe('a failed assert', () => {
     expect((await resultOf(line)).reason).toBeNull();
   });
 
+  test('inside a function before || gets the way to handle it', async () => {
+    expect((await resultOf(`check() { ${failing}; }; check || true`)).notes).toEqual([
+      expect.stringContaining('Use if'),
+    ]);
+  });
+
   test('with --condition is silent, and only answers', async () => {
     const project = new Project({
       'a.sh': `${failing} --condition; echo $?; ${stop}; ${failing} --condition; echo $?`,
@@ -121,6 +127,14 @@ describe('a tool', () => {
     [createPay, 'kafka-topics: TopicExistsException'],
     [`${topics} --create`, 'kafka-topics: InvalidArguments'],
     [`${topics} --create --topic $EMPTY --partitions 3`, 'kafka-topics: MissingValue'],
+    [
+      `kafka-lab init --broker-config auto.create.topics.enable=false; ${consumer} --timeout-ms 9000`,
+      'kafka-console-consumer: UnknownTopicOrPartitionException',
+    ],
+    [
+      `kafka-lab init --brokers 1 --broker-config offsets.topic.replication.factor=3; timeout 20 ${consumer}`,
+      'kafka-console-consumer: CoordinatorNotAvailableException',
+    ],
     ['kafka-topics', 'kafka-topics: InvalidArguments'],
     [`${starve}; echo a | ${producer} || true`, 'kafka-console-producer: NotEnoughReplicasException'],
     [`${starve}; kafka-producer-perf-test ${load}`, 'kafka-producer-perf-test: TimeoutException'],
@@ -162,6 +176,7 @@ describe('a tool', () => {
     `kafka-lab broker stop 2; ${topics},localhost:9092,nowhere:9092 --describe`,
     `kafka-lab broker kill 1; echo a | ${producer}`,
     `${consumer} --timeout-ms 5000`,
+    `timeout 1 ${consumer}`,
     `yes | timeout 2 kafka-verifiable-consumer ${server} --topic pay --group-id g`,
     `while sleep 1; do echo a; done | ${producer} & sleep 5.5; kill $!`,
   ])('has done its job: %s', async (line) => {

@@ -1,5 +1,5 @@
 import type { Address } from '../../../../base/protocol/network';
-import type { Message } from '../../../../base/text/phrase';
+import { type Message, offering } from '../../../../base/text/phrase';
 import { shellLine } from '../../../../base/text/shell';
 
 // What an unchanged script for real servers needs from `kafka-lab test`. A line break precedes a command.
@@ -33,10 +33,13 @@ export function adviceForServers(servers: readonly Address[]): Message {
 
 /** For a program that would reach other computers. */
 export function standInAdvice(name: string): Message {
-  const body = name === 'sudo' ? '"$@"' : 'kafka-lab broker stop 1';
-  return ['Define a function in its place, in a file for --setup FILE. For example:{0}', `\n${name}() { ${body}; }`];
+  const example =
+    name === 'sudo' ? '\nsudo() { "$@"; }' : offering('outage', `\n${name}() { kafka-lab broker stop 1; }`);
+  return ['Define a function in its place, in a file for --setup FILE. For example:{0}', example];
 }
 
 export const shellAdvice: Message = [
   '--shell runs the script in your bash, where it can reach your real files and servers.',
 ];
+
+export const conditionAdvice: Message = ['An assert that may fail, as in a loop that polls, needs --condition.'];

@@ -1,6 +1,7 @@
 import { errorKindOf, rootCauseOf } from '../../../../base/jvm/exception';
 import type { Profile, ProfileId } from '../../../../base/profiles/profile';
 import { profiles } from '../../../../base/profiles/profiles';
+import type { Subscription } from '../../../../base/protocol/clientNeeds';
 import type { Address } from '../../../../base/protocol/network';
 import type { Message } from '../../../../base/text/phrase';
 import { currentCommand } from '../../../../host/process/commandState';
@@ -19,18 +20,47 @@ import { refusalOf, type ToolRun } from './toolWatcher';
 const endlessTool = /-(?:consumer|producer|perf-test|shell|server-start)$|^kafka-(?:jmx|replica-verification)$/;
 
 /** Notes what the parser, the requests and the exit code of a tool say about its job. */
-export function noteEndOfTool({ words, parsed, trace, lines }: ToolRun, exitCode: number): void {
+export function noteEndOfTool(
+  { words, parsed, trace, lines }: ToolRun,
+  exitCode: number,
+  view: ClusterView | undefined,
+): void {
   const outcome = currentCommand().outcome!;
   if (parsed && parsed.kind !== 'ok') return noteRefusedArguments(parsed, words);
   if (outcome.problems.length > 0) return;
   const swallowed = parsed?.reading && optionWithOptionAsValue(parsed.reading);
+  const obstacle = obstacleOfConsumer(trace, view);
   if (swallowed)
     noteError('MissingValue', ['--{0} has no value, so it has taken {1} for one.', swallowed.name, swallowed.value!]);
   else if (trace.isUnconnected) noteError('NoConnection', ['It has reached no broker.']);
+  else if (obstacle) noteError(...obstacle);
   else if (isSignalExitCode(exitCode)) {
     const tool = readKafkaCall(words)?.tool ?? words[0];
     if (!endlessTool.test(tool)) noteError('Interrupted', ['It was stopped before its end.']);
   } else if (exitCode !== 0) noteError('Failed', lines.at(-1) ?? ['exits with {0}', exitCode]);
+}
+
+/** A consumer only warns while it retries. So its usual end hides that it could never begin to read. */
+function obstacleOfConsumer(
+  trace: ToolRun['trace'],
+  view: ClusterView | undefined,
+): [kind: string, Message] | undefined {
+  const subscription = trace.consumer?.().subscription;
+  const requests = trace.all.filter((entry) => entry.kind === 'exchange').map(({ apiKey }) => apiKey);
+  if (!subscription || !view || requests.includes('Fetch')) return undefined;
+  const missing = namedTopicsOf(subscription).find((topic) => !view.topic(topic));
+  if (missing !== undefined)
+    return ['UnknownTopicOrPartitionException', ['It has read nothing, because there is no topic {0}.', missing]];
+  const lacksCoordinator =
+    requests.includes('FindCoordinator') && requests.every((name) => name === 'FindCoordinator' || name === 'Metadata');
+  if (lacksCoordinator && trace.lacksAnswer)
+    return ['CoordinatorNotAvailableException', ['It has read nothing, because its group has no coordinator.']];
+  return undefined;
+}
+
+function namedTopicsOf(subscription: Subscription): readonly string[] {
+  if (subscription.kind === 'pattern') return [];
+  return subscription.kind === 'topics' ? subscription.topics : [subscription.topic];
 }
 
 /** With an empty variable, `--topic $TOPIC --partitions 3` creates a topic named "--partitions", as in Kafka. */
