@@ -38,7 +38,7 @@ class CarelessUser extends User {
       expect.soft(exitCode, `${command}: ${stderr}`).toBe(0);
       search(command, stdout);
     }
-    for (const name of this.files().filter((each) => /^(?:out\.|\.kafka-lab)(?!.shell-history$)/.test(each))) {
+    for (const name of this.files().filter((each) => /^(?:out\.|\.kafka-lab)/.test(each))) {
       const path = join(this.folder, name);
       if (statSync(path).isFile()) search(name, readFileSync(path));
     }

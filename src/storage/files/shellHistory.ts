@@ -11,13 +11,19 @@ const maxLines = 1000;
 /** The first line identifies the file as ours. */
 const header = '# What was typed into kafka-lab shell here';
 
-/** The lines typed into `kafka-lab shell`. They are in a file in the cluster's folder. Only this user can read it. */
+/**
+ * The lines typed into `kafka-lab shell`. They are in a file in the cluster's folder. Only this user can read it, but
+ * the folder may be copied or committed. So a line with a password lasts only for this run.
+ */
 export class ShellHistory {
   private readonly file: string;
   private readonly entries: string[];
 
   /** @param home the cluster's folder */
-  constructor(home: string) {
+  constructor(
+    home: string,
+    private readonly mayHaveSecret: (line: string) => boolean,
+  ) {
     this.file = join(home, 'shell-history');
     this.entries = this.read();
   }
@@ -30,7 +36,7 @@ export class ShellHistory {
   add(line: string): void {
     if (line.trim() === '' || line === this.entries.at(-1)) return;
     this.entries.push(line);
-    if (this.isUntrusted()) return;
+    if (this.isUntrusted() || this.mayHaveSecret(line)) return;
     // If the file cannot be written, the history only lasts for this run.
     unlessFailed(() => {
       if (!fileSystem().exists(this.file)) fileSystem().write(this.file, `${header}\n`, { mode: 0o600 });
@@ -38,7 +44,10 @@ export class ShellHistory {
       fileSystem().write(this.file, `${line}\n`, { ifExists: 'append' });
       if (this.entries.length <= 2 * maxLines) return;
       this.entries.splice(0, this.entries.length - maxLines);
-      fileSystem().write(this.file, `${[header, ...this.entries].join('\n')}\n`);
+      fileSystem().write(
+        this.file,
+        `${[header, ...this.entries.filter((each) => !this.mayHaveSecret(each))].join('\n')}\n`,
+      );
     });
   }
 

@@ -1,10 +1,14 @@
-import { readFileSync } from 'node:fs';
+import '../../useNodeHost';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { profiles } from '../../../src/base/profiles/profiles';
 import { storedFile, storedInput } from '../../../src/base/secrets/storedFiles';
 import { storedSetting, storedSettings } from '../../../src/base/secrets/storedSettings';
 import { storedWords } from '../../../src/base/secrets/storedWords';
+import { mayHaveSecret } from '../../../src/features/common/command/arguments/secretLines';
+import { ShellHistory } from '../../../src/storage/files/shellHistory';
 import { pathsBelow } from '../../projectFiles';
 
 describe('settings', () => {
@@ -105,4 +109,31 @@ test("every option of Kafka's tools that takes settings hides the value of an un
       .join()
       .includes('x1');
   expect(options.filter(isShown)).toEqual([]);
+});
+
+describe('a typed line', () => {
+  test.each([
+    "bin/kafka-configs.sh --alter --entity-type users --add-config 'SCRAM-SHA-256=[password=made-up]'",
+    'kafka-console-producer --producer-property my.plugin.login=made-up',
+    'echo ssl.keystore.key=made-up >> client.properties',
+    "echo 'addauth digest kim:made-up' | zookeeper-shell localhost:2181",
+    'export MY_TOKEN=made-up',
+    'URL=https://kim:made-up@example.org',
+    '  username="kim" password="made-up";',
+  ])('may have a secret: %s', (line) => expect(mayHaveSecret(line)).toBe(true));
+
+  test.each([
+    'kafka-topics --bootstrap-server localhost:9092 --create --topic secret --config retention.ms=1000',
+    'SERVER=localhost:9092; kafka-configs --alter --add-config min.insync.replicas=2',
+    'echo a=b | kafka-console-producer --topic t --property parse.key=true --property key.separator==',
+    'kafka-lab explain password',
+  ])('has none: %s', (line) => expect(mayHaveSecret(line)).toBe(false));
+});
+
+test('the history keeps a line with a password only in memory', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'kafka-lab-history-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const history = new ShellHistory(folder, mayHaveSecret);
+  for (const line of ['ls', 'PASSWORD=made-up']) history.add(line);
+  expect([history.lines, new ShellHistory(folder, mayHaveSecret).lines]).toEqual([['ls', 'PASSWORD=made-up'], ['ls']]);
 });

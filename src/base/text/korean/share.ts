@@ -23,6 +23,8 @@ export const shareSentences = {
     '링크를 열려면 kafka-lab.html 페이지에 붙여 넣거나 다음을 실행하세요: kafka-lab open LINK',
   'The link contains your commands, with their records and the files that they read.':
     '링크에는 실행한 명령과 레코드, 명령이 읽은 파일이 들어 있습니다.',
+  'The link contains the values of these variables of your compose file: {0}':
+    '링크에는 compose 파일이 사용한 다음 변수의 값이 들어 있습니다: {0}',
   'It seems to contain a password. Everybody who gets the link can read it.':
     '비밀번호가 들어 있는 것 같습니다. 링크를 받은 사람은 누구나 읽을 수 있습니다.',
   'The file contains your records. It is not encrypted.': '파일에는 레코드가 들어 있으며, 암호화되어 있지 않습니다.',

@@ -17,6 +17,7 @@ import {
   tooManyStretches,
 } from '../../../storage/sessions/stretches';
 import { type CliContext, CliRefusal } from '../../common/command/context';
+import { parseProjectText } from '../../otherClusters/compose/plannedProject';
 import { firstForbiddenCommand } from './allowedCommands';
 import { type ClusterLink, type LinkPlan, type LinkStep, linkLimits } from './link';
 import { linkToJson } from './linkJson';
@@ -34,6 +35,8 @@ export class NoLinkPossible extends CliRefusal {
 export interface MadeLink {
   readonly fragment: string;
   readonly notes: readonly Message[];
+  /** The one of these notes that the user must read before copying the link. */
+  readonly warning?: Message | undefined;
 }
 
 /**
@@ -43,7 +46,11 @@ export interface MadeLink {
 export async function makeClusterLink(context: CliContext): Promise<MadeLink> {
   const { link, history } = context.withCluster(context.path, readCluster);
   const tested = await namedLink(context, link);
-  if (tested) return { fragment: tested.fragment, notes: notesOf(link, tested.history === history) };
+  if (tested) {
+    const warning = variablesWarning(link);
+    const notes = [...notesOf(link, tested.history === history), ...(warning ? [warning] : [])];
+    return { fragment: tested.fragment, notes, warning };
+  }
   throw new NoLinkPossible([
     'its commands give another cluster when they run again, for example because they ran at the same time',
   ]);
@@ -168,6 +175,16 @@ export function mayHavePassword(stretch: Stretch, _index: number, all: readonly 
   const payloads = Object.entries(stretch.files ?? {}).filter(([path]) => isPayloadFile(words, path));
   const data = [hasDataInWords && words, stretch.input, payloads.map(([, content]) => content)];
   return passwordInRecord.test(JSON.stringify(data));
+}
+
+/** The variables of the user's shell or `.env` whose values a compose file has brought into the link. */
+function variablesWarning({ plan, steps }: ClusterLink): Message | undefined {
+  const texts = [plan.compose, ...steps.flatMap(({ files = {} }) => Object.values(files))];
+  const names = texts
+    .filter((text) => typeof text === 'string')
+    .flatMap((text) => parseProjectText(text)?.variables ?? []);
+  if (names.length === 0) return undefined;
+  return ['The link contains the values of these variables of your compose file: {0}', [...new Set(names)].join(', ')];
 }
 
 function notesOf(link: ClusterLink, hasSameHistory: boolean): readonly Message[] {

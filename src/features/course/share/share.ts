@@ -27,10 +27,12 @@ export const pageFileName = 'kafka-lab.html';
 /** `kafka-lab share`. Standard output gets only the link. */
 export async function share(context: CliContext, options: ShareOptions, drills: DrillLinks): Promise<void> {
   const site = siteAddress(options.site);
-  const { fragment, notes } = await makeLink(context, options, drills);
+  const { fragment, notes, warning } = await makeLink(context, options, drills);
+  if (warning) context.err(localized(context, warning));
   context.out(`${site ?? pageFileName}#${fragment}`);
   const usage: Message = ['To open it, paste it into the page kafka-lab.html, or run: kafka-lab open LINK'];
-  for (const note of site === undefined ? [usage, ...notes] : notes) context.err(localized(context, note));
+  const others = notes.filter((note) => note !== warning);
+  for (const note of site === undefined ? [usage, ...others] : others) context.err(localized(context, note));
 }
 
 /** @throws NoLinkPossible, CliRefusal, CliUsageError */

@@ -7,6 +7,7 @@ import { removeSnapshots, snapshotsOf } from '../../../storage/files/snapshots';
 import { activeLink, baseHome } from '../../../storage/locations/clusterPaths';
 import { activityIn } from '../../common/activity/current';
 import { requireLocalCluster } from '../../common/command/arguments/clusterPath';
+import { mayHaveSecret } from '../../common/command/arguments/secretLines';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { localized } from '../../common/command/language';
 import { confirm } from '../../common/command/printing/ask';
@@ -30,7 +31,7 @@ export async function destroyCluster(context: CliContext, options: { yes?: boole
   }
   removeCluster(path);
   removeSnapshots(path);
-  withFileErrors(path, 'written', () => new ShellHistory(home).remove());
+  withFileErrors(path, 'written', () => new ShellHistory(home, mayHaveSecret).remove());
   withFileErrors(path, 'written', () => removeLinks(join(dirname(path), linkFolderName), context));
   removeEmptyHome(path);
   context.out(localized(context, ['Deleted {0}', description]));

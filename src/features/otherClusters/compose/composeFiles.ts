@@ -38,6 +38,8 @@ export interface ComposeFiles {
   readonly files: ProjectFiles;
   readonly root: YamlValue;
   readonly variables: Variables;
+  /** The variables of the user's shell and of `.env` that the files have read, with their values. */
+  readonly givenValues: ReadonlyMap<string, string>;
   readonly services: readonly Service[];
   /** The services without a profile, those with an active one, and the named ones. */
   readonly started: readonly Service[];
@@ -68,13 +70,18 @@ export function readComposeFiles(path: string, text: string, further: ComposeCho
     return bytes && userText(bytes, besideFile(name));
   };
   const { environment } = currentCommand();
-  const shell = new Variables((name) => (Object.hasOwn(environment, name) ? environment[name] : undefined));
+  const givenValues = new Map<string, string>();
+  const noted = (name: string, value: string | undefined) => {
+    if (value) givenValues.set(name, value);
+    return value;
+  };
+  const shell = new Variables((name) => noted(name, Object.hasOwn(environment, name) ? environment[name] : undefined));
   const variablesIn = (file: string, content = '', outer = shell) =>
     inFile({ file }, () => parseEnvFile(content, outer));
   const dotEnv = further.envFiles?.length
     ? new Map(further.envFiles.flatMap((file) => [...variablesIn(file, textOfFile(file))]))
     : variablesIn(besideFile('.env'), readText('.env'));
-  const given = new Variables((name) => shell.get(name) ?? dotEnv.get(name));
+  const given = new Variables((name) => shell.get(name) ?? noted(name, dotEnv.get(name)));
   const nameOf = (parsed: YamlValue | undefined) =>
     projectName(
       given.get(projectVariable) ||
@@ -126,7 +133,7 @@ export function readComposeFiles(path: string, text: string, further: ComposeCho
     );
     const optional = services.filter((each) => !isEnabled(each.profiles, usualProfiles) || !started.includes(each));
     const findings = findingsIn(root, started, (name) => isFile(besideFile(name)));
-    return { name, files, root, variables, services, started, optional, findings, readFile };
+    return { name, files, root, variables, givenValues, services, started, optional, findings, readFile };
   });
 }
 

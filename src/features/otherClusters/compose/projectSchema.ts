@@ -38,6 +38,8 @@ export interface PlannedContainer extends ContainerSpec {
 export interface PlannedProject extends Project<PlannedContainer> {
   readonly profile: ProfileId;
   readonly isProfileChosen?: boolean | undefined;
+  /** The names of the user's variables whose values are in the project. `kafka-lab share` warns of them. */
+  readonly variables?: readonly string[] | undefined;
 }
 
 /** A schema for each field of a type. A new field without a schema does not compile. */
@@ -126,6 +128,7 @@ const project = strictObject({
   optionalServices: optional(record(text, list(text))),
   networkNames: optional(texts),
   isProfileChosen: optional(boolean()),
+  variables: optional(list(text)),
   containers: list(container, composeLimits.services),
 } satisfies Fields<PlannedProject>);
 

@@ -39,9 +39,23 @@ export interface ReadOptions extends ComposeChoices {
 export function readProject(path: string, options: ReadOptions = {}): ReadProject {
   const text = textOfFile(path);
   const stored = storedProjectIn(text);
-  const result = stored ? { project: stored, notes: [] } : translate(readComposeFiles(path, text, options), options);
+  const result = stored ? { project: stored, notes: [] } : readNew(readComposeFiles(path, text, options), options);
   reportFileRead(path, toBytes(projectText(result.project)));
   return result;
+}
+
+/** A password or a variable of another service is not stored, so only the stored values count. */
+function readNew(source: ComposeFiles, options: ReadOptions): ReadProject {
+  const result = translate(source, options);
+  const stored = projectText(result.project).toLowerCase();
+  // A list or an address is stored in parts, and a project's name in lower case.
+  const isStored = (value: string) =>
+    value
+      .toLowerCase()
+      .split(/[^\p{L}\p{N}]+/u)
+      .every((part) => stored.includes(part));
+  const variables = [...source.givenValues].filter(([, value]) => isStored(value)).map(([name]) => name);
+  return variables.length > 0 ? { ...result, project: { ...result.project, variables: variables.sort() } } : result;
 }
 
 /** The first port that Docker chooses by itself. */

@@ -8,6 +8,7 @@ import { shortWords } from '../../common/activity/activity';
 import { currentActivity } from '../../common/activity/current';
 import type { PromptGuide } from '../../common/activity/promptGuide';
 import { fileBytes } from '../../common/command/arguments/fileBytes';
+import { mayHaveSecret } from '../../common/command/arguments/secretLines';
 import { type CliContext, CliExit } from '../../common/command/context';
 import { printHintLine, showsHints } from '../../common/command/hints/hint';
 import { printOtherFolders } from '../../common/command/hints/noCluster';
@@ -65,7 +66,10 @@ async function promptLoop(
   tools: PromptTools,
   guide: PromptGuide,
 ): Promise<void> {
-  const prompt = currentHost().terminal.openPrompt(new ShellHistory(context.home), completer(ownHelp, context));
+  const prompt = currentHost().terminal.openPrompt(
+    new ShellHistory(context.home, mayHaveSecret),
+    completer(ownHelp, context),
+  );
   const coach = new LabCoach();
   const moves = new FolderMoves();
   let exitCode = 0;

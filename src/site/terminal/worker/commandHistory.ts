@@ -1,3 +1,4 @@
+import { mayHaveSecret } from '../../../features/common/command/arguments/secretLines';
 import { homeFolder } from '../../../host/browser/browserHost';
 import { fileSystem } from '../../../host/host';
 import { join } from '../../../host/paths';
@@ -8,11 +9,11 @@ export class CommandHistory {
   private readonly folder = join(homeFolder, '.local', 'share', 'kafka-lab');
 
   get lines(): readonly string[] {
-    return new ShellHistory(this.folder).lines.map((line) => line.replaceAll('\r', '\n'));
+    return new ShellHistory(this.folder, mayHaveSecret).lines.map((line) => line.replaceAll('\r', '\n'));
   }
 
   add(command: string): void {
     fileSystem().makeFolder(this.folder, { recursive: true });
-    new ShellHistory(this.folder).add(command.replaceAll('\n', '\r'));
+    new ShellHistory(this.folder, mayHaveSecret).add(command.replaceAll('\n', '\r'));
   }
 }

@@ -243,3 +243,26 @@ describe('share', () => {
     expect((await user.run('kafka-lab share')).stderr).toContain('an older kafka-lab created it');
   });
 });
+
+test('share names the variables whose values a compose file has brought into the link', async () => {
+  const user = new User();
+  user.write('.env', 'RACK=made-up-$MY_TOKEN\nUNUSED=made-up-too\n');
+  user.write(
+    'compose.yml',
+    `services:
+  kafka:
+    image: wurstmeister/kafka
+    ports: ['9092:9092']
+    environment:
+      KAFKA_ZOOKEEPER_CONNECT: zookeeper:2181
+      KAFKA_ADVERTISED_HOST_NAME: localhost
+      KAFKA_BROKER_RACK: $RACK
+      KAFKA_SSL_KEY_PASSWORD: $MY_PASSWORD
+  zookeeper:
+    image: zookeeper
+`,
+  );
+  const environment = { MY_TOKEN: 'qq123', MY_PASSWORD: 'zz456' };
+  expect(await user.run('kafka-lab init --compose compose.yml', { environment })).toMatchObject({ exitCode: 0 });
+  expect((await user.run('kafka-lab share')).stderr).toContain('variables of your compose file: MY_TOKEN, RACK\n');
+});
