@@ -181,6 +181,8 @@ export const oldEffects = {
   brokerFindsAnyController: '2.0.0',
   /** A new broker finds the active controller, and a broker of any release keeps asking its last leader. */
   brokerFindsUnlistedController: '3.0.0',
+  /** In a check, `none` also matches the id 0. */
+  checksTakeIdZeroForNone: '3.0.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

@@ -1,3 +1,4 @@
+import { hasOldEffect } from '../../../base/oldEffects';
 import { err, ok, type Result } from '../../../base/result';
 import {
   countPhrase,
@@ -229,7 +230,8 @@ function evaluateOne(view: StoredCluster, check: Check, { aspect, subject, argum
   try {
     aspect.requireKnownSubject?.(view, subject);
     const value = aspect.read(view, subject, argument);
-    const result = compareValue(check, value, aspect, subject, argument);
+    const isZeroNone = aspect.kind === 'id' && hasOldEffect(view, 'checksTakeIdZeroForNone');
+    const result = compareValue(check, value, isZeroNone ? { ...aspect, kind: 'number' } : aspect, subject, argument);
     if (result.passed) requireKnownValues(view, check.pattern, aspect, value);
     if (!result.passed && value === 'gone' && aspect.notFoundError) throw aspect.notFoundError(view, subject);
     if (!result.passed && aspect.tooHighMessage && isTooHigh(Number(value), check.pattern))

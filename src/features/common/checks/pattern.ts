@@ -13,8 +13,8 @@ export type Value = number | string | null | readonly number[];
 /** What a check expects of a value, such as "at least 2". */
 export interface Pattern {
   /**
-   * `none` matches null, 0, '' and an empty list, and `some` matches all other values. `with` means "contains". For a
-   * list, `at least` and `at most` compare its length.
+   * `none` matches null, the number 0, '' and an empty list, but not the id 0. `some` matches all other values. `with`
+   * means "contains". For a list, `at least` and `at most` compare its length.
    */
   readonly operator: 'is' | 'not' | 'at least' | 'at most' | 'some' | 'none' | 'with' | 'without';
   /**
@@ -71,7 +71,8 @@ export function parsePattern(text: string, kind: ValueKind): Result<Pattern, Mes
 }
 
 export function matchesPattern(value: Value, { operator, values }: Pattern, kind: ValueKind): boolean {
-  const isEmpty = value === null || value === 0 || value === '' || (Array.isArray(value) && value.length === 0);
+  const isZero = value === 0 && kind !== 'id';
+  const isEmpty = value === null || isZero || value === '' || (Array.isArray(value) && value.length === 0);
   const amount = Array.isArray(value) ? value.length : Number(value);
   switch (operator) {
     case 'some':

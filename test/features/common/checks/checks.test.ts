@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { english } from '../../../../src/base/text/phrase';
 import { parseCheck } from '../../../../src/features/common/checks/check';
 import { Sandbox } from '../../../process/sandbox';
@@ -242,4 +242,19 @@ describe('a name that the cluster has never had', () => {
     sandbox.remove();
     expect(exitCode, stdout).toBe(0);
   });
+});
+
+test('the id 0 is a broker like any other, and not "none"', () => {
+  const sandbox = new Sandbox();
+  onTestFinished(() => sandbox.remove());
+  const passing = ['t-0 leader 0', 't-0 leader some', 't-0 isr 0', 't-0 isr some', 't-0 replicas with 0'];
+  passing.push('controller 0', 'controller some', 'broker 0 leads 1', 'brokers alive with 0', 't-0 log-end of 0 none');
+  passing.push('node 0 running', 'happened kill of 0 none', 't-0 online');
+  const failing = ['t-0 leader none', 't-0 leader not 0', 't-0 isr none', 't-0 isr without 0', 'controller none'];
+  const { stdout, exitCode } = sandbox.shell(`kafka-lab init --profile 3.9-zk --first-id 0 --clock manual --quiet
+    kafka-topics --bootstrap-server ${server} --create --topic t --replica-assignment 0 > /dev/null
+    kafka-lab assert ${[...passing, ...failing].map((check) => `'${check}'`).join(' ')} --format json`);
+  expect(exitCode).toBe(1);
+  const results: { check: string; holds: boolean }[] = JSON.parse(stdout).data;
+  expect(results.filter(({ holds }) => holds).map(({ check }) => check)).toEqual(passing);
 });
