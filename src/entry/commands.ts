@@ -205,7 +205,7 @@ async function runNamedCommand(name: string, argv: readonly string[], streams: S
     hasPrintedRecord: false,
     isSignalled: false,
     pauseForWait: (ms: number, isWoken: () => boolean) => {
-      pauseForWait ??= pauseWithNotice(streams);
+      pauseForWait ??= pauseWithNotice(streams, isTool);
       return pauseForWait(ms, isWoken);
     },
     warn: (message: Message) => printOwnMessage(streams, terminalTranslator(streams)(message)),

@@ -66,7 +66,9 @@ export class Waits implements ClockWaits {
     const { pause, replay } = this.hooks;
     if (!pause || !this.isLive) return false;
     if (replay) return replay.hasMark('realTime');
-    this.prefersRealTime ??= currentCommand().caller?.() === 'script';
+    // Real time runs no stepwise fetch, so a write that waits for one would never get its answer.
+    const isStepwise = () => this.clock.store.view.faults().some(({ kind }) => kind === 'stepwise');
+    this.prefersRealTime ??= currentCommand().caller?.() === 'script' && !isStepwise();
     return this.prefersRealTime;
   }
 

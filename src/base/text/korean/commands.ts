@@ -56,6 +56,7 @@ export const commandSentences = {
   '{0}: {1} of {2}': '{0}: {1}/{2}',
   'Records sent': '보낸 레코드',
   Working: '작업 중',
+  'See what it waits for: {0}': '무엇을 기다리는지 보기: {0}',
   'the clock is live, so this script waits as long as on Kafka. To run it without waits, see {0}':
     '시계가 live라서 이 스크립트는 Kafka에서와 같은 시간을 기다립니다. 기다리지 않고 실행하는 방법: {0}',
   'kafka-lab: the cluster in {0} stays live, so sleep takes real time. To change that: kafka-lab clock manual':

@@ -102,3 +102,9 @@ test('on a live clock, stepwise followers wait for clock step', () => {
   ok('kafka-lab clock advance 10s');
   expect(sandbox.run('kafka-lab clock step').stdout).toContain('Nothing to fetch');
 });
+
+test('a stepwise write with acks=all runs its fetches also in a script on a live clock', () => {
+  const { sandbox } = clusterAfter(['kafka-lab replication stepwise'], ' --clock live');
+  const script = `kafka-lab produce pay a --acks all && echo b | kafka-console-producer ${server} --topic pay`;
+  expect(sandbox.shell(`${script} && kafka-lab assert 'pay-0 high-watermark 2'`)).toMatchObject({ exitCode: 0 });
+});
