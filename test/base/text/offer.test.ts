@@ -40,7 +40,7 @@ const withoutWarnings = [
   'features/course/labs/commands/shownSleeps.ts',
   'features/course/labs/verdict/callShape.ts',
   // A script that repeats the user's own commands
-  'features/waysIn/scripts/exportScript.ts',
+  'features/waysIn/scripts/shellLines.ts',
   // Names of actions, which nobody reads
   'features/common/command/arguments/restartCall.ts',
   'features/course/labs/verdict/matchRuns.ts',

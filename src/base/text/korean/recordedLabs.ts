@@ -132,7 +132,6 @@ export const recordedLabSentences = {
   'The cluster runs Kafka {0} with {1}.': '클러스터는 {1} 모드의 Kafka {0}입니다.',
   'It has {0} brokers.': '브로커는 {0}대입니다.',
   '{0} cannot become a lab: {1}': '{0}{을/를} 실습으로 만들 수 없습니다: {1}',
-  'it needs {0}, which the shell of a lab lacks': '실습의 셸에 없는 {0}{이/가} 필요함',
   'it fails as a test: {0}. See: {1}': '테스트로 실행하면 실패함: {0}. 자세히 보기: {1}',
   'it has no command for a learner': '학습자가 실행할 명령이 없음',
   'its commands give another cluster in a lab, which has no files from other folders':

@@ -110,6 +110,20 @@ test('writes with the same fate share a part, and a failed one gets a !', async 
   ]);
 });
 
+test('a tool that has failed with the exit code 0 needs a golden file, and the export says so', async () => {
+  const project = new Project();
+  await project.ok('kafka-lab init --clock manual', `${createPay} --config min.insync.replicas=3`);
+  await project.ok('kafka-lab broker stop 3');
+  const answer = await project.run(`kafka-console-producer ${server} --topic pay`, { input: 'a\n' });
+  expect(answer).toMatchObject({ exitCode: 0 });
+  expect(await project.ok('kafka-lab export --script a.sh')).toMatch(
+    /exit code 0 .*needs: kafka-lab test a.sh --update/,
+  );
+  expect(await project.test('a.sh')).toMatchObject([{ passed: false }]);
+  expect(await project.outputOf('a.sh')).toContain('NotEnoughReplicasException');
+  await project.ok('kafka-lab lab new my-lab --from a.sh');
+});
+
 test('a fault and its end have a part each', async () => {
   const project = new Project();
   await project.ok('kafka-lab init --clock manual', 'kafka-lab fault slow-follower 3', 'kafka-lab fault clear');

@@ -229,7 +229,7 @@ test('an existing translation is not replaced', async () => {
 
 test.each([
   ['exit 3', 'it fails as a test: exits with 3'],
-  ['perl -e 1', 'it needs perl'],
+  ['perl -e 1', 'has no program perl'],
   ['# Nothing yet', 'it has no command'],
   [`kafka-console-producer ${server} --topic t < ../lines.txt`, 'no files from other folders'],
 ])('%s is refused', async (script, reason) => {
