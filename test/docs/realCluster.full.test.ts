@@ -60,6 +60,25 @@ describe.each(['4.3-kraft', '2.8-zk'])('the guide for a real cluster, on %s', (p
     },
   );
 
+  test('a broker that advertises a port without a listener prevents a stop', async () => {
+    const { reader } = await newReader(profile);
+    await reader.type(create('orders', '1:2:3', 2));
+    const edit = (change) => `kafka-configs.sh() { kafka-configs "$@" | sed '${change}'; }`;
+    const answerWith = (change) => reader.type(edit(change), 'can_stop 1');
+    expect(await answerWith('/^  advertised.listeners=/s#=[^ ]*#=A://k:1#')).toMatch(/listeners of broker [2-5]\n$/);
+    expect(await answerWith('s/localhost:909\\([2356]\\)/k:909\\1/g')).toMatch(/advertised.listeners of broker 3\n$/);
+    expect(await answerWith('s/localhost/k/g')).toMatch(/^yes\n$/m);
+  });
+
+  test.runIf(hasZooKeeper)("another broker's higher minimum prevents a stop", async () => {
+    const { cluster, reader } = await newReader(profile);
+    await cluster.run('kafka-topics --bootstrap-server localhost:9092 --create --topic pay --replica-assignment 2:3');
+    await cluster.run(
+      'kafka-configs --bootstrap-server localhost:9092 --alter --broker 2 --add-config min.insync.replicas=2',
+    );
+    expect(await reader.type('can_stop 3')).toMatch(/^NO: pay-0 needs more replicas/m);
+  });
+
   test('an empty list of topics is no yes', async () => {
     const { reader } = await newReader(profile);
     await reader.type(create('single', '2', 1));
@@ -151,7 +170,8 @@ test.each([
   const reader = new Reader(async (script) => withoutWarnings((await cluster.shell(`exec 2>&1\n${script}`)).stdout));
   await reader.type(
     `kafka-lab broker config 3 | grep -e '^controller[.]' | grep -v '^${setting.split('=')[0]}=' > 4.properties`,
-    `printf '%s\\n' process.roles=broker node.id=4 listeners=PLAINTEXT://:9095 ${setting} >> 4.properties`,
+    `printf '%s\\n' process.roles=broker node.id=4 listeners=PLAINTEXT://localhost:9095 ${setting} \\
+      >> 4.properties`,
     'kafka-storage format -c 4.properties -t "$(kafka-cluster cluster-id --bootstrap-server $SERVERS | sed "s/.* //")"',
     'kafka-server-start -daemon 4.properties',
     'sleep 5',

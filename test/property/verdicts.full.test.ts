@@ -198,7 +198,14 @@ function withRecentFetches(table) {
 /** The files that a user saves with ">": standard output, also of a command that fails. */
 async function savedFiles(original, { profile, saved, keepsFetching, hidesTopic }) {
   const files = [];
-  for (const command of saved.filter((each) => each !== quorumCommand || profile.endsWith('kraft'))) {
+  // With ZooKeeper, the guide asks each broker. The first one answers for a dead one, so that the clock stays.
+  const ofOtherBrokers = [9093, 9094, 9095].map((port) =>
+    topicsCommand.replace('SERVER', `--bootstrap-server localhost:${port},localhost:9092`),
+  );
+  const commands = profile.endsWith('kraft')
+    ? saved
+    : saved.filter((each) => each !== quorumCommand).concat(saved === allCommands ? ofOtherBrokers : []);
+  for (const command of commands) {
     const { out } = mayFail(await original.run(withServer(command)));
     files.push({ command, text: command === quorumCommand && keepsFetching ? withRecentFetches(out) : out });
   }

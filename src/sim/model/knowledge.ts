@@ -67,7 +67,7 @@ export interface Knowledge {
   readonly mayHideTopics?: true;
   /** With ZooKeeper: the brokers whose metadata differed from the controller's. */
   readonly staleBrokers?: readonly number[];
-  /** With ZooKeeper: the leaders and ISRs are those of one broker, which may have had old metadata. */
+  /** With ZooKeeper: the text lacks the leaders and ISRs of some brokers, or they differ. One may have old metadata. */
   readonly hasUncomparedMetadata?: true;
   /** By broker id and directory: the free bytes that the original has reported, plus those of the copied replicas. */
   readonly dirCapacities?: Readonly<Record<number, Readonly<Record<string, number>>>>;
@@ -76,6 +76,12 @@ export interface Knowledge {
   readonly fewControllers?: readonly number[];
   /** Brokers from which no follower fetched, and that advertise another port for replication than they listen on. */
   readonly unprovedAddresses?: readonly number[];
+  /** Brokers that advertise localhost while another one has a real name, or the same address as another one. */
+  readonly misleadingAddresses?: readonly number[];
+  /** By broker id: the separate controllers on the same machine. */
+  readonly controllersBeside?: Readonly<Record<number, readonly number[]>>;
+  /** Brokers on the machine of a controller whose id the settings do not tell. */
+  readonly besideUnnamedController?: readonly number[];
   /** A broker may be older than 3.7, and then refuses writes to a partition with fewer replicas than its minimum. */
   readonly mayLackMinIsrCap?: true;
   readonly movingPartitions: number;
@@ -87,7 +93,7 @@ export interface Knowledge {
 export const knowledgeMetaName = 'knowledge';
 
 /** Raise it if `Knowledge` gets a new kind of doubt. In an older copy, the missing field would read as "no doubt". */
-const knowledgeFormat = 2;
+const knowledgeFormat = 3;
 
 export const storedKnowledge = (knowledge: Knowledge): string =>
   JSON.stringify({ format: knowledgeFormat, ...knowledge });

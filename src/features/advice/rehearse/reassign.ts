@@ -32,6 +32,7 @@ import { type CliContext, CliRefusal, causeOf } from '../../common/command/conte
 import { type RackTest, sharedRackTest } from '../../common/harm/sharedRack';
 import { replicaObstacle } from '../../common/obstacles/replicaObstacles';
 import { type Arrival, checkSpace, placedReplicas } from './diskSpace';
+import { differingSettingUnknowns, type GainedRole } from './gainedRoles';
 import { lastJoinMs } from './joinTimes';
 import { brokerRisks } from './risks';
 import { withTemporaryCopy } from './temporaryCopy';
@@ -227,10 +228,18 @@ function surveyPlan(view: StoredCluster, plan: string, { throttle, additional }:
       ...droppedSettingUnknowns(knowledge?.droppedPlanSettings),
       ...quorumLagUnknowns(view, []),
       ...settingUnknowns(view, { mayStop: () => false, mayLead: (id) => targetIds.has(id) }),
+      ...differingSettingUnknowns(view, traffic.plannedMoves.flatMap(gainedRolesOf)),
       ...finishedMoveUnknowns(view),
       ...space.unknowns,
     ],
   };
+}
+
+/** The new replicas, and the first one, which will lead. */
+function gainedRolesOf({ target, before }: PlannedMove): readonly GainedRole[] {
+  return target.replicas
+    .filter((id, at) => at === 0 || !before.replicas.includes(id))
+    .map((broker) => ({ topic: target.topic, broker, earlierLeader: before.leader }));
 }
 
 /** Kafka refuses such a plan since 4.3.2. A copy cannot tell that release from 4.3.1, which ignores the cordon. */

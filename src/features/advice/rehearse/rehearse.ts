@@ -13,7 +13,7 @@ import { warnOfLoss } from '../../common/command/hints/lossWarning';
 import { localized } from '../../common/command/language';
 import { type Canvas, terminalCanvas } from '../../common/command/printing/canvas';
 import { inEnglish } from '../../common/command/printing/claimData';
-import type { FormatOption } from '../../common/command/printing/output';
+import { type FormatOption, printWrapped } from '../../common/command/printing/output';
 import { fullDisk } from '../../common/obstacles/nodeObstacles';
 import { lossLines, orderLines, restartLines, resumeText } from './lines';
 import type { Outage } from './outages';
@@ -42,7 +42,7 @@ export async function rehearseLoss(context: CliContext, ids: readonly number[], 
   const canvas = await terminalCanvas(context);
   const loss = await onCopy(context, (session) => {
     const rackIds = session.read((view) => (options.rack ?? []).flatMap((rack) => runningIdsOfRack(view, rack)));
-    return loseBrokers(session, causeOf(context), [...new Set([...ids, ...rackIds])]);
+    return loseBrokers(session, causeOf(context), [...new Set([...ids, ...rackIds])], rackIds);
   });
   const { outages, judgement, onlyCopies, ...summary } = loss;
   if (options.format === 'json')
@@ -55,6 +55,8 @@ export async function rehearseLoss(context: CliContext, ids: readonly number[], 
     });
   else {
     printResult(context, canvas, judgement, lossLines(loss, canvas, options.all === true));
+    if (loss.controllers)
+      printWrapped(context, ['These controllers die with the machines of the rack: {0}', loss.controllers.join(', ')]);
     if (onlyCopies.length > 0) printHint(context, onlyCopyText(loss.brokers, onlyCopies));
     else if (judgement.verdict === 'safe') printHint(context, ['This is safe only for producers with acks=all.']);
   }
@@ -170,7 +172,7 @@ interface Judged {
 function withFactsOfCopy<T extends Judged>(context: CliContext, result: T): T {
   const { verdict, risks, unknowns, unchecked = [] } = result.judgement;
   const knowledge = knowledgeOf(context.open().view);
-  const { staleBrokers, hasUncomparedMetadata } = knowledge ?? {};
+  const staleBrokers = knowledge?.staleBrokers;
   const text = hiddenCopyText(context);
   const judgement = judge(
     verdict === 'not safe',
@@ -182,7 +184,7 @@ function withFactsOfCopy<T extends Judged>(context: CliContext, result: T): T {
     judgement: {
       ...judgement,
       isAboutCopy: knowledge !== undefined,
-      unchecked: hasUncomparedMetadata ? [...unchecked, 'oldMetadata'] : unchecked,
+      unchecked,
     },
   };
 }

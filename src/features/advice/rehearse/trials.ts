@@ -6,12 +6,13 @@ import { hasReplicaOutsideIsr } from '../../../sim/model/catchUp';
 import type { CommandCause } from '../../../sim/model/causes';
 import { type ClusterNode, noLeader } from '../../../sim/model/cluster';
 import { knowledgeOf } from '../../../sim/model/knowledge';
-import { isBroker, servingBrokerIds } from '../../../sim/model/liveness';
+import { hasProcess, isBroker, servingBrokerIds } from '../../../sim/model/liveness';
 import type { ClusterView } from '../../../sim/model/turn';
 import { changeNodes, leadsPartitions, waitForCatchUp, waitForShutdown } from '../../../sim/operations/nodes';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { settingUnknowns } from '../../common/command/cluster/copyDoubts';
 import { CliRefusal } from '../../common/command/context';
+import { watchElections } from './gainedRoles';
 import { lastJoinMs } from './joinTimes';
 import { safeOrder, shrunkPartitions } from './order';
 import { type Outage, OutageTracker } from './outages';
@@ -28,6 +29,7 @@ import {
 } from './throttles';
 import {
   absentBrokerUnknowns,
+  controllerMachineUnknowns,
   finishedMoveUnknowns,
   type Judgement,
   judge,
@@ -38,6 +40,8 @@ import {
 /** The result of a rehearsal in which brokers are killed at the same time. */
 export interface BrokerLoss {
   readonly brokers: readonly number[];
+  /** The separate controllers on the machines of a lost rack. Missing if there are none. */
+  readonly controllers?: readonly number[];
   /** Whether a controller can still elect leaders. */
   readonly hasController: boolean;
   readonly judgement: Judgement;
@@ -89,8 +93,28 @@ export interface RollingRestart {
   readonly judgement: Judgement;
 }
 
-/** Kills brokers at the same time, and waits until the cluster has settled. @throws CliRefusal for an unknown id */
-export function loseBrokers(session: ClusterSession, cause: CommandCause, brokers: readonly number[]): BrokerLoss {
+/** The running controllers that an imported cluster has on the machines of these brokers. */
+function controllersBeside(view: ClusterView, brokerIds: readonly number[]): readonly number[] {
+  const ids = new Set(brokerIds.flatMap((id) => knowledgeOf(view)?.controllersBeside?.[id] ?? []));
+  return voters(view)
+    .filter((node) => ids.has(node.id) && !isBroker(node) && hasProcess(node))
+    .map(({ id }) => id);
+}
+
+/**
+ * Kills brokers at the same time, and waits until the cluster has settled.
+ * @param machineIds those of the brokers whose whole machine fails
+ * @throws CliRefusal for an unknown id
+ */
+export function loseBrokers(
+  session: ClusterSession,
+  cause: CommandCause,
+  brokers: readonly number[],
+  machineIds: readonly number[] = [],
+): BrokerLoss {
+  const controllers = session.read((view) => controllersBeside(view, machineIds));
+  const lostIds = [...brokers, ...controllers];
+  const electionUnknowns = session.read(watchElections);
   const tracker = session.read((view) => new OutageTracker(view));
   const survey = session.read((view) => surveyPartitions(view, brokers));
   // A broker outside all ISRs does not replace a lost broker, so its faults do not matter.
@@ -101,6 +125,7 @@ export function loseBrokers(session: ClusterSession, cause: CommandCause, broker
   ];
   const finishedMoves = session.read(finishedMoveUnknowns);
   changeNodes(session, cause, 'broker', brokers, killNode);
+  if (controllers.length > 0) changeNodes(session, cause, 'controller', controllers, killNode);
   session.settle();
   const writes = new TestWrites(session, cause);
   writes.writeTo(session.read((view) => tracker.changedSinceLastCall(view)));
@@ -109,12 +134,21 @@ export function loseBrokers(session: ClusterSession, cause: CommandCause, broker
     const outages = worstFirst(tracker.outagesSinceLastCall(view));
     const unknowns = [
       ...unknownsOf(knowledgeOf(view), ['controllerRoles']),
-      ...quorumLagUnknowns(view, brokers),
-      ...settingUnknowns(view, { mayStop: (id) => brokers.includes(id), mayLead: canReplace }),
+      ...quorumLagUnknowns(view, lostIds),
+      ...settingUnknowns(view, { mayStop: (id) => lostIds.includes(id), mayLead: canReplace }),
+      ...controllerMachineUnknowns(view, machineIds),
+      ...electionUnknowns(view),
       ...finishedMoves,
     ];
     const judgement = judge(!hasController || outages.some(isWorseThanElection), risks, unknowns, writes.risks);
-    return { brokers, hasController, outages, judgement, onlyCopies: survey.onlyCopies };
+    return {
+      brokers,
+      ...(controllers.length > 0 && { controllers }),
+      hasController,
+      outages,
+      judgement,
+      onlyCopies: survey.onlyCopies,
+    };
   });
 }
 
@@ -168,6 +202,7 @@ export function restartBrokers(
   }
   const ids = running.map(({ id }) => id).sort((one, other) => one - other);
   const beginMs = session.currentTimeMs;
+  const electionUnknowns = session.read(watchElections);
   const firstOffset = session.read((view) => view.past.nextOffset());
   const before = session.read((view) => ({
     survey: surveyPartitions(view),
@@ -257,6 +292,7 @@ export function restartBrokers(
         mayStop: (id) => restartOrder.includes(id),
         mayLead: (id) => before.survey.inSyncIds.has(id),
       }),
+      ...electionUnknowns(view),
       ...absentBrokerUnknowns(knowledge?.absentBrokers.filter((id) => !ids.includes(id)) ?? []),
       ...before.finishedMoves,
     ];

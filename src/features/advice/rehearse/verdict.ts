@@ -23,6 +23,9 @@ export interface Unknown {
     | 'quorumLag'
     | 'controllerAddresses'
     | 'brokerAddresses'
+    | 'brokerSettings'
+    | 'controllerMachines'
+    | 'oldMetadata'
     | 'movingPartitions'
     | 'earlierRelease'
     | 'droppedSettings'
@@ -41,7 +44,7 @@ export interface Judgement {
   readonly risks: readonly Phrase[];
   readonly unknowns: readonly Unknown[];
   /** What saved text never shows. It does not change the verdict, because no command could add it. */
-  readonly unchecked?: readonly ('freeSpace' | 'oldMetadata')[];
+  readonly unchecked?: readonly 'freeSpace'[];
   /** The cluster is a copy of a real one, of which the simulation knows only a part. */
   readonly isAboutCopy?: boolean;
 }
@@ -87,6 +90,7 @@ export function unknownsOf(knowledge: Knowledge | undefined, moreFacts: readonly
     .filter((fact) => knowledge.facts[fact] !== 'read')
     .map((fact): Unknown => ({ fact, text: unreadFactText(knowledge, fact), commands: commandsFor(knowledge, fact) }));
   unknowns.push(...droppedSettingUnknowns(knowledge.droppedSettings));
+  if (knowledge.hasUncomparedMetadata) unknowns.push(oldMetadataUnknown);
   if (knowledge.laggingBrokers.length > 0)
     unknowns.push({
       fact: 'laggingBrokers',
@@ -97,6 +101,25 @@ export function unknownsOf(knowledge: Knowledge | undefined, moreFacts: readonly
       commands: ['kafka-topics --describe'],
     });
   return unknowns;
+}
+
+const oldMetadataUnknown: Unknown = {
+  fact: 'oldMetadata',
+  text: [
+    'With ZooKeeper, a broker can report old ISRs, so the texts of all brokers must agree. Some are missing or differ.',
+  ],
+  commands: ['for b in HOST1:9092 HOST2:9092 ...; do kafka-topics --bootstrap-server $b --describe; done'],
+};
+
+/** The brokers of a lost rack that share their machine with a controller that the rehearsal cannot find. */
+export function controllerMachineUnknowns(view: ClusterView, machineIds: readonly number[]): readonly Unknown[] {
+  const ids = knowledgeOf(view)?.besideUnnamedController?.filter((id) => machineIds.includes(id)) ?? [];
+  if (ids.length === 0) return [];
+  const text: Phrase = [
+    'Controllers with unknown ids run on the machines of these brokers: {0}. The rehearsal leaves them running.',
+    ids.join(', '),
+  ];
+  return [{ fact: 'controllerMachines', text, commands: [] }];
 }
 
 export function droppedSettingUnknowns(names: readonly string[] | undefined): readonly Unknown[] {
@@ -169,10 +192,6 @@ export function judgementData({ verdict, risks, unknowns, unchecked = [] }: Judg
   };
 }
 
-const oldMetadataText: Phrase = [
-  'Not checked: whether the broker that answered had old metadata. An import from the running cluster checks this.',
-];
-
 const scopeTexts: readonly Phrase[] = [
   ['A simulation of what was read found no problem with leaders, ISRs or the quorum.'],
   uncheckedOnCopyText,
@@ -188,7 +207,6 @@ export function* verdictLines(judgement: Judgement, canvas: Canvas): Iterable<st
   const lacksSpace = verdict !== 'not safe' && unchecked.includes('freeSpace');
   yield colour(translate(lacksSpace ? ['{0} ({1})', heading, ['free disk space was not checked']] : heading));
   if (isSafe && judgement.isAboutCopy) for (const text of scopeTexts) yield* wrapText(translate(text), canvas);
-  if (isSafe && unchecked.includes('oldMetadata')) yield* wrapText(paint.warning(translate(oldMetadataText)), canvas);
   for (const risk of risks) yield* wrapText(paint.bad(`- ${translate(risk)}`), canvas);
   if (verdict === 'not safe' && unknowns.length > 0) yield translate(['Also unknown:']);
   for (const { text } of unknowns) yield* wrapText(`- ${translate(text)}`, canvas);

@@ -7,6 +7,7 @@ import { offsetsTopic } from '../../../sim/model/topicNames';
 import { unseenTargets } from './currentState';
 import { dirCapacitiesOf, sharedDisksOf } from './disks';
 import { showsRelease } from './likelyProfile';
+import { factsOfMachines } from './machines';
 import { areBrokerConfigsComplete, brokersWithRole, configuredVoters, knownVoters } from './plan';
 import { type Gap, isListedByZooKeeper, type SavedCluster, type SavedTopic } from './savedCluster';
 import { hasAllLogDirs, mayHideTopics, topicListState } from './topicList';
@@ -75,7 +76,9 @@ export function knowledgeAbout(cluster: SavedCluster, nodes: CopiedNodes): Knowl
   const sharedDisks = sharedDisksOf(cluster, [...dirCapacities.keys()]);
   return {
     facts: {
-      wholeSource: readOrMissing(cluster.unreadLines.length === 0 && ![...cluster.gaps.values()].some(isFailure)),
+      wholeSource: readOrMissing(
+        cluster.unreadLines.length === 0 && [...cluster.gaps.values()].every(({ isIrrelevant }) => isIrrelevant),
+      ),
       release: readOrAssumed(nodes.choice.hasProfile || showsRelease(cluster, nodes.profile.id)),
       topics: hasGap('whole topics') ? 'missing' : topicList,
       brokers: readOrAssumed(isTrueForAll(runningIds, (id) => hasAnswered(cluster, id))),
@@ -105,11 +108,22 @@ export function knowledgeAbout(cluster: SavedCluster, nodes: CopiedNodes): Knowl
     ...(cluster.controllerPlan.features && { hasReadFeatures: true }),
     ...(topicList === 'assumed' && mayHideTopics(cluster) && { mayHideTopics: true }),
     ...(cluster.staleBrokers.length > 0 && { staleBrokers: cluster.staleBrokers }),
-    ...(usesZooKeeper && !cluster.apiVersions && !isListedByZooKeeper(cluster) && { hasUncomparedMetadata: true }),
+    ...(usesZooKeeper && !hasComparedMetadata(cluster, runningIds) && { hasUncomparedMetadata: true }),
+    ...factsOfMachines(cluster),
     ...doubtsInSettings(cluster),
     ...(sharedDisks.length > 0 && { sharedDisks }),
     ...(dirCapacities.size > 0 && { dirCapacities: Object.fromEntries(dirCapacities) }),
   };
+}
+
+/** With ZooKeeper, a broker that the controller cannot reach reports old ISRs for ever. */
+function hasComparedMetadata(cluster: SavedCluster, runningIds: readonly number[]): boolean {
+  if (cluster.apiVersions || isListedByZooKeeper(cluster)) return true;
+  const answers = [...cluster.answers.values()];
+  const doAllAgree = (byBroker: ReadonlyMap<string, readonly string[]>) =>
+    byBroker.size >= runningIds.length &&
+    new Set([...byBroker.values()].map((rows) => rows.toSorted().join())).size === 1;
+  return answers.length === cluster.topics.size && answers.every(doAllAgree);
 }
 
 /** The values of min.insync.replicas that are in effect on the brokers whose settings are known. */
@@ -140,11 +154,6 @@ function showsRate({ hiddenNames, apiVersions, defaultConfigs, brokers }: SavedC
 /** False for an empty list: if no broker runs, nothing was read from brokers. */
 function isTrueForAll(ids: readonly number[], isTrue: (id: number) => boolean): boolean {
   return ids.length > 0 && ids.every(isTrue);
-}
-
-/** Groups of Kafka Connect, for example, are left out although every request has succeeded. */
-function isFailure({ reason }: Gap): boolean {
-  return reason[0] !== 'these groups are not consumer groups';
 }
 
 /** A broker that a metadata response lists may still be out of the clients' reach. */

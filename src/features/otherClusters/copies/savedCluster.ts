@@ -80,6 +80,8 @@ export type ClusterPart =
 export interface Gap {
   readonly part: ClusterPart;
   readonly reason: Phrase;
+  /** Every request has succeeded, but the part has no place here, as with the groups of Kafka Connect. */
+  readonly isIrrelevant?: true;
   /** The topics, brokers or groups that lack the part. */
   readonly names: Set<string>;
 }
@@ -93,6 +95,11 @@ export type CompleteList = 'topics' | 'reassignments' | 'groups';
  */
 export interface SavedCluster {
   readonly topics: Map<string, SavedTopic>;
+  /**
+   * For each topic, the leaders and ISRs in each of its descriptions, by the server that the command has asked. A
+   * description without its command counts as that of a further broker.
+   */
+  readonly answers: Map<string, Map<string, string[]>>;
   /** Topics' own settings, from `kafka-configs`. */
   readonly topicConfigs: Map<string, Map<string, string>>;
   /** Running brokers: they have answered a tool, or the running cluster's Metadata lists them. */
@@ -152,6 +159,7 @@ export interface SavedCluster {
 export function emptySavedCluster(): SavedCluster {
   return {
     topics: new Map(),
+    answers: new Map(),
     topicConfigs: new Map(),
     brokers: new Map(),
     defaultConfigs: new Map(),
@@ -186,9 +194,22 @@ export function isListedByZooKeeper({ topics }: SavedCluster): boolean {
 }
 
 /** Notes that a part could not be read from the running cluster. */
-export function recordGap({ gaps }: SavedCluster, part: ClusterPart, reason: Phrase, name?: string): void {
-  const key = `${part} ${reason}`;
-  const gap = gaps.get(key) ?? { part, reason, names: new Set<string>() };
+export function recordGap(cluster: SavedCluster, part: ClusterPart, reason: Phrase, name?: string): void {
+  addToGap(cluster, { part, reason }, name);
+}
+
+/** A group of Kafka Connect, for example, has no offsets to read. */
+export function recordOtherGroup(cluster: SavedCluster, groupId: string): void {
+  addToGap(
+    cluster,
+    { part: 'offsets of groups', reason: ['these groups are not consumer groups'], isIrrelevant: true },
+    groupId,
+  );
+}
+
+function addToGap({ gaps }: SavedCluster, facts: Omit<Gap, 'names'>, name: string | undefined): void {
+  const key = `${facts.part} ${facts.reason}`;
+  const gap = gaps.get(key) ?? { ...facts, names: new Set<string>() };
   if (name !== undefined) gap.names.add(name);
   gaps.set(key, gap);
 }

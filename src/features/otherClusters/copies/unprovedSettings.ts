@@ -69,7 +69,7 @@ export function differingSettings(cluster: SavedCluster): readonly string[] {
 }
 
 /** The values in effect, for the brokers whose settings are known. */
-function propertiesByBroker({ brokers, defaultConfigs }: SavedCluster): ReadonlyMap<number, Properties> {
+export function propertiesByBroker({ brokers, defaultConfigs }: SavedCluster): ReadonlyMap<number, Properties> {
   const known = new Map<number, Properties>();
   for (const [id, { staticConfigs, dynamicConfigs }] of [...brokers].sort(([one], [other]) => one - other)) {
     const lines = staticConfigs && [...staticConfigs, ...defaultConfigs, ...dynamicConfigs];

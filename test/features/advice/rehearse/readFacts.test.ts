@@ -22,6 +22,8 @@ async function savedText(options = '', ...changes) {
   );
   const commands = ['kafka-topics', 'kafka-configs --all --entity-type brokers', 'kafka-log-dirs'];
   let text = options.includes('-zk') ? '' : await original.ok(`kafka-metadata-quorum ${server} describe --replication`);
+  // With ZooKeeper, a verdict needs the answer of each broker.
+  if (options.includes('-zk')) commands.push(...Array(3).fill('kafka-topics'));
   for (const command of commands) text += await original.ok(`${command} ${server} --describe`);
   return text;
 }
@@ -141,7 +143,7 @@ describe('what full ISRs do not prove', () => {
   });
 
   test('the port of a broker that leads nothing', async () => {
-    const [text, line] = [await savedText(), 'advertised.listeners=PLAINTEXT://k:29093'];
+    const [text, line] = [await savedText(), 'advertised.listeners=PLAINTEXT://localhost:29093'];
     const { rehearse, move } = await copyOf(withLinesOf(text, 2, line));
     for (const words of ['lose 1', 'restart'])
       expect(await rehearse(words)).toMatch(/^Verdict: unknown\n- No follower fetches from these brokers.*: 2\n/);
@@ -257,13 +259,6 @@ test('a plan is not safe if its preferred leader refuses writes', async () => {
   expect(await (await copyOf(text)).move([4, 1, 2])).toMatch(/^Verdict: not safe\n.*broker 4 refuses a write/);
 });
 
-test("with ZooKeeper, saved text names what one broker's answer cannot show", async () => {
-  const { rehearse } = await copyOf(await savedText('--profile 2.8-zk'));
-  expect(await rehearse('lose 1')).toMatch(
-    /^Verdict: safe\n.*\n.*\nNot checked: whether the broker that answered had old/,
-  );
-});
-
 test('a listing of ZooKeeper shows no running broker', async () => {
   const { report, cluster } = await copyOf(`$ kafka-topics.sh --describe --zookeeper localhost:2181
 Topic: a PartitionCount: 1 ReplicationFactor: 1 Configs:
@@ -283,4 +278,55 @@ Topic: a Partition: 0 Leader: 1 Replicas: 1 Isr: 1`;
   const { report, cluster } = await copyOf(text, options);
   expect(report).toContain(`Kafka ${release}`);
   await cluster.ok(`kafka-configs ${server} --alter --topic a --add-config retention.ms=60000`);
+});
+
+describe('a broker that gains a role', () => {
+  const shorter = (id) => `kafka-lab broker restart ${id} --broker-config log.retention.hours=1`;
+
+  test('makes a plan unknown if it has another setting for the topic', async () => {
+    const { move } = await copyOf(await savedText('', shorter(4)));
+    expect(await move([1, 2, 4])).toMatch(/^Verdict: unknown.*Broker 4 gets a new role.*retention\.ms=3600000/s);
+    expect(await move([2, 1, 3])).toMatch(/^Verdict: safe/);
+  });
+
+  test('makes a loss and a restart unknown, unless the topic has its own value', async () => {
+    const { cluster, rehearse } = await copyOf(await savedText('', shorter(2)));
+    expect(await rehearse('lose 3')).toMatch(/^Verdict: safe/);
+    for (const action of ['lose 1', 'restart']) expect(await rehearse(action)).toMatch(/^Verdict: unknown.*Broker 2/s);
+    await cluster.ok(`kafka-configs ${server} --alter --topic a --add-config retention.ms=604800000`);
+    expect(await rehearse('lose 1')).toMatch(/^Verdict: safe/);
+  });
+});
+
+describe('the machines of a cluster', () => {
+  const withHosts = (text) => text.replace(/\/\/localhost:909(\d)/g, (_, digit) => `//kafka${digit - 1}.example:9092`);
+  const inRacks = async () => withHosts(await savedText('--broker-config broker.rack=r{id}')).replaceAll('=r4', '=r1');
+
+  test('a lost rack takes the controllers on its hosts along', async () => {
+    const text = (await inRacks()).replaceAll('101@localhost', '101@kafka1');
+    const lose = async (saved) => (await copyOf(saved)).rehearse('lose --rack r1');
+    expect(await lose(text)).toMatch(/^Verdict: safe.*machines of the rack: 101\n/s);
+    expect(await lose(text.replaceAll('102@localhost', '102@kafka4.example'))).toMatch(/^Verdict: not safe/);
+    const dynamic = withLines(await inRacks(), 'controller.quorum.bootstrap.servers=kafka1:9093,c2:9093,c3:9093');
+    expect(await lose(dynamic)).toMatch(/^Verdict: unknown.*unknown ids/s);
+  });
+
+  test.each(['localhost', 'kafka1.example'])('a next leader that advertises %s is doubtful', async (host) => {
+    const text = withHosts(await savedText()).replace(/^ {2}advertised\.listeners=.*kafka2.*/m, (line) =>
+      line.replaceAll('kafka2.example', host),
+    );
+    expect(await (await copyOf(text)).rehearse('lose 1')).toMatch(/^Verdict: unknown.*advertise localhost.*\b2\b/s);
+  });
+});
+
+test('saved text of a ZooKeeper cluster is safe only if the answers of all brokers agree', async () => {
+  const whole = await savedText('--profile 3.9-zk');
+  const [answer] = /^Topic: a.*\n.*\n/m.exec(whole);
+  const text = answer + whole.replaceAll(answer, '');
+  const verdictWith = async (...answers) => (await copyOf(answers.join('') + text)).rehearse('lose 1');
+  expect(await verdictWith(answer, answer)).toMatch(/^Verdict: unknown.*old ISRs.*kafka-topics --bootstrap-server/s);
+  expect(await verdictWith(answer, answer, answer)).toMatch(/^Verdict: safe/);
+  expect(await verdictWith(answer.replace('Isr: 1,2,3', 'Isr: 1,2'), answer, answer)).toMatch(/^Verdict: unknown/);
+  const ofOneBroker = `$ kafka-topics ${server} --describe\n${answer}`;
+  expect(await verdictWith(ofOneBroker, ofOneBroker, ofOneBroker)).toMatch(/^Verdict: unknown/);
 });

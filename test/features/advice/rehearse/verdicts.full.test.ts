@@ -39,6 +39,8 @@ function copyWithAllFacts(editQuorum = (text) => text, quorumOption = '--replica
   const commands = ['kafka-topics', 'kafka-configs --all --entity-type brokers', 'kafka-log-dirs'];
   const texts = commands.map((command) => sandbox.run(`${command} ${server} --describe`).stdout);
   const isKraft = texts[1].includes('process.roles=broker');
+  // With ZooKeeper, a verdict needs an answer of each broker.
+  if (!isKraft) texts.push(texts[0], texts[0]);
   copyOf(
     ...texts,
     editQuorum(isKraft ? sandbox.run(`kafka-metadata-quorum ${server} describe ${quorumOption}`).stdout : ''),

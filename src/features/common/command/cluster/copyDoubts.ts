@@ -3,6 +3,7 @@ import type { Phrase } from '../../../../base/text/phrase';
 import { minInsyncReplicas } from '../../../../sim/model/effectiveConfig';
 import { knowledgeOf } from '../../../../sim/model/knowledge';
 import { isController } from '../../../../sim/model/liveness';
+import { isIsrTooSmall } from '../../../../sim/model/partitionHealth';
 import type { ClusterView } from '../../../../sim/model/turn';
 import { fewControllersText } from '../../../../sim/story/knowledgeText';
 
@@ -28,7 +29,12 @@ export interface Concerned {
 
 /** What the settings of a real cluster leave in doubt, and the simulation of its copy cannot show. */
 export function settingUnknowns(view: ClusterView, { mayStop, mayLead }: Concerned): readonly SettingUnknown[] {
-  const { fewControllers = [], unprovedAddresses = [], mayLackMinIsrCap } = knowledgeOf(view) ?? {};
+  const {
+    fewControllers = [],
+    unprovedAddresses = [],
+    misleadingAddresses = [],
+    mayLackMinIsrCap,
+  } = knowledgeOf(view) ?? {};
   const unknowns: SettingUnknown[] = [];
   const add = (fact: SettingUnknown['fact'], text: Phrase) => unknowns.push({ fact, text, commands: [] });
   if (fewControllers.length > 0 && view.nodes().some((node) => isController(node) && mayStop(node.id)))
@@ -38,6 +44,12 @@ export function settingUnknowns(view: ClusterView, { mayStop, mayLead }: Concern
     add('brokerAddresses', [
       'No follower fetches from these brokers, and they advertise another port than they listen on: {0}',
       unproved.join(', '),
+    ]);
+  const misleading = misleadingAddresses.filter(mayLead);
+  if (misleading.length > 0)
+    add('brokerAddresses', [
+      'These brokers advertise localhost among real names, or the address of another broker: {0}',
+      misleading.join(', '),
     ]);
   const partition = mayLackMinIsrCap && view.profile.strictMinIsr && partitionBelowMinimum(view);
   if (partition)
@@ -51,7 +63,7 @@ export function settingUnknowns(view: ClusterView, { mayStop, mayLead }: Concern
 function partitionBelowMinimum(view: ClusterView): string | undefined {
   for (const topic of view.topics()) {
     for (const partition of view.partitions(topic))
-      if (partition.replicas.length < minInsyncReplicas(view, topic.name, partition.leader))
+      if (isIsrTooSmall(partition.replicas, minInsyncReplicas(view, topic.name, partition.leader)))
         return partitionText(partition);
   }
   return undefined;

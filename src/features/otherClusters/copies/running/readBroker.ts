@@ -4,7 +4,7 @@ import { groupByTopic } from '../../../../base/protocol/perTopic';
 import type { TopicPartition } from '../../../../base/protocol/topicPartition';
 import { ConnectionError } from '../../../common/wire/brokerConnection';
 import { addSetting } from '../configParsers';
-import { type ClusterPart, recordGap, type SavedCluster, type SavedDir } from '../savedCluster';
+import { type ClusterPart, recordGap, recordOtherGroup, type SavedCluster, type SavedDir } from '../savedCluster';
 import { isOkElseRecordGap } from './gaps';
 import type { ReadOnlyConnection } from './readingConnection';
 
@@ -107,7 +107,7 @@ async function readGroups(connection: ReadOnlyConnection, cluster: SavedCluster)
   isOkElseRecordGap(cluster, groupList.errorCode, 'offsets of groups');
   for (const { groupId, protocolType } of groupList.groups) {
     if (protocolType !== '' && protocolType !== 'consumer') {
-      recordGap(cluster, 'offsets of groups', ['these groups are not consumer groups'], groupId);
+      recordOtherGroup(cluster, groupId);
       continue;
     }
     // Before version 8, the request and the response have the fields of one group instead of a list.
