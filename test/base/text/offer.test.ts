@@ -55,7 +55,6 @@ const withoutWarnings = [
   'features/otherClusters/composeAdvice/editedContainers.ts',
   // What to type in place of a program that is not simulated
   'features/waysIn/shell/missingPrograms.ts',
-  'features/common/command/scripts/setUpAdvice.ts',
   'features/waysIn/api/arguments.ts',
   'features/operations/clock/scriptDate.ts',
   'features/operations/docker/containerShell.ts',
