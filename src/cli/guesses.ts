@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import { nearestWord } from '../base/text/nearestWord';
 import { areExactOpposites } from '../base/text/opposites';
 import type { CliContext } from '../features/common/command/context';
-import { suggested } from '../features/common/command/hints/suggestedCommand';
+import { suggestedLine } from '../features/common/command/hints/suggestedCommand';
 import { worksNow } from '../features/course/exams/worksNow';
 import { endings, meanings, meaningsAlone } from './meanings';
 import { subcommand, suggestCommands, toolLine, verbLines } from './suggestions';
@@ -137,7 +137,7 @@ const changingWords = /^(?:create|add|new|alter|delete|remove|rm|drop|reset)$/;
 const helpIfDestructive = (word: string) => (line: string) => {
   const names = destructiveNames(argvOf(line));
   if (!names) return [line];
-  return names[1] === word ? [suggested`kafka-lab ${names} --help`] : [];
+  return names[1] === word ? [suggestedLine(['kafka-lab', ...names, '--help'])] : [];
 };
 
 function bySpelling({ parent, word, rest }: UnknownCommand, context: CliContext): readonly string[] {

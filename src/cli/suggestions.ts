@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { CliContext } from '../features/common/command/context';
-import { suggested, suggestedCommand } from '../features/common/command/hints/suggestedCommand';
+import { suggestedLine } from '../features/common/command/hints/suggestedCommand';
 import { suggestedServerHere } from '../features/common/command/hints/suggestedServer';
 import { toolNames } from '../kafka/tools/registry';
 import { fittedCall } from './fittedCall';
@@ -58,14 +58,14 @@ export function verbLines(parent: Command, verb: string | undefined, rest: reado
     fittedCall(stop, rest, () => false),
     fittedCall(start, rest, ({ long }) => long !== '--as-duplicate' && long !== '--after'),
   ];
-  return [calls.map(({ words }) => suggestedCommand(words)).join(' && ')];
+  return [calls.map(({ words }) => suggestedLine(words)).join(' && ')];
 }
 
 /** The calls of those commands that accept the most of the typed arguments. */
 function bestLines(commands: readonly (Command | undefined)[], rest: readonly string[]): readonly string[] {
   const calls = commands.flatMap((command) => (command ? [fittedCall(command, rest)] : []));
   const fewest = Math.min(...calls.map(({ unusedCount }) => unusedCount));
-  return calls.filter(({ unusedCount }) => unusedCount === fewest).map(({ words }) => suggestedCommand(words));
+  return calls.filter(({ unusedCount }) => unusedCount === fewest).map(({ words }) => suggestedLine(words));
 }
 
 /** These tools take --bootstrap-server first. Then come only options, or a subcommand. */
@@ -77,16 +77,12 @@ export function toolLine(tool: string, typed: readonly string[], context: CliCon
   const isOwnOption = (word: string, at: number) =>
     /^--(?:lang|format)(?:=|$)/.test(word) || /^--(?:lang|format)$/.test(typed[at - 1] ?? '');
   const rest = typed.filter((word, at) => !isOwnOption(word, at));
-  if (!toolWithOptions.test(tool) && !toolWithSubcommands.test(tool)) return suggestedCommand([tool, ...rest]);
+  if (!toolWithOptions.test(tool) && !toolWithSubcommands.test(tool)) return suggestedLine([tool, ...rest]);
   if (rest.length === 0 || (toolWithOptions.test(tool) && !rest[0]!.startsWith('-'))) return `${tool} --help`;
   const needsServer = !rest.some((word) =>
     /^--(?:bootstrap-|broker-list|zookeeper|authorizer|help|version$)/.test(word),
   );
-  return suggestedCommand([
-    tool,
-    ...(needsServer ? ['--bootstrap-server', suggestedServerHere(context)] : []),
-    ...rest,
-  ]);
+  return suggestedLine([tool, ...(needsServer ? ['--bootstrap-server', suggestedServerHere(context)] : []), ...rest]);
 }
 
 /** An unclean election can lose records, so its suggestion does not name all partitions. */
@@ -94,5 +90,11 @@ function electionLine(words: readonly string[], context: CliContext): string {
   const options = words.some((word) => /unclean/i.test(word))
     ? ['unclean', '--topic', 'TOPIC', '--partition', '0']
     : ['preferred', '--all-topic-partitions'];
-  return suggested`kafka-leader-election --bootstrap-server ${suggestedServerHere(context)} --election-type ${options}`;
+  return suggestedLine([
+    'kafka-leader-election',
+    '--bootstrap-server',
+    suggestedServerHere(context),
+    '--election-type',
+    ...options,
+  ]);
 }

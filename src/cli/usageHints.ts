@@ -3,7 +3,7 @@ import { parsePartitionName } from '../base/protocol/topicPartition';
 import type { Phrase } from '../base/text/phrase';
 import type { CliContext } from '../features/common/command/context';
 import { hasCluster, whereClusterIs } from '../features/common/command/hints/clusterHere';
-import { suggestedCommand } from '../features/common/command/hints/suggestedCommand';
+import { suggestedLine } from '../features/common/command/hints/suggestedCommand';
 import { worksNow } from '../features/course/exams/worksNow';
 import { join } from '../host/paths';
 import { namesOf } from './fittedCall';
@@ -65,10 +65,10 @@ export function otherCalls(program: Command, context: CliContext): readonly stri
 /** Empty if the words need no change, or if their meaning is unknown. */
 export function meantLines(command: Command, typed: Words, context: CliContext): readonly string[] {
   const mended = mendedCall(command, typed, context);
-  if (mended) return [suggestedCommand(mended)];
+  if (mended) return [suggestedLine(mended)];
   const lines = otherCommands(command, typed)
     .filter((words) => worksNow(words.slice(1), context))
-    .map(suggestedCommand);
+    .map(suggestedLine);
   const topic = topicOfLog(command, typed);
   return topic
     ? [...lines, toolLine('kafka-console-consumer', ['--topic', topic, '--from-beginning'], context)]

@@ -181,7 +181,7 @@ test('settle waits until a running preferred leader leads again, but does not wa
   expect(await data('kafka-lab status')).toMatchObject({ partitions: [{ leader: 1 }] });
 });
 
-test('status lists the partitions by name in JSON, and counts internal ones apart; unknown topics are refused', async () => {
+test('status sorts its JSON by name, and counts internal ones apart; unknown topics are refused', async () => {
   await lastOutputOf(
     'kafka-lab init --seed 7',
     `${create} a --replica-assignment 2:3`,

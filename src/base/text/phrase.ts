@@ -1,5 +1,5 @@
 import type { Sentence } from './korean/sentences';
-import { shellText } from './shell';
+import { shellText, windowsText } from './shell';
 
 /**
  * A text that can be translated: either a string that is the same in all languages, or an English sentence followed by
@@ -9,7 +9,31 @@ import { shellText } from './shell';
 export type Phrase = string | Message;
 
 /** A phrase that has a translation. Errors use this type, so that an English-only text does not compile. */
-export type Message = readonly [sentence: Sentence, ...values: (Phrase | number)[]];
+export type Message = readonly [sentence: Sentence, ...values: (Phrase | number)[]] | Command;
+
+/** A command that a text suggests: the kind of the user's shell, and the words. Only a translator quotes them. */
+export type Command = readonly [shell: keyof typeof quoting, ...words: string[]];
+
+const quoting = { $posix: shellText, $windows: windowsText } as const;
+
+export const isCommand = (phrase: Message): phrase is Command => phrase[0] === '$posix' || phrase[0] === '$windows';
+
+/** The tag of a command whose words are all fixed, so that every shell reads them alike. */
+export function fixedCommand([line]: TemplateStringsArray): Command {
+  return ['$posix', ...line!.split(' ')];
+}
+
+/** The command as the user types it, for a printer that lays it out as code. */
+export function commandText([shell, ...words]: Command): string {
+  return quoting[shell](words);
+}
+
+/** Replaces the commands in a phrase and in its values. */
+export function withCommands(phrase: Message, replace: (command: Command) => Command): Message {
+  if (isCommand(phrase)) return replace(phrase);
+  const [sentence, ...values] = phrase;
+  return [sentence, ...values.map((value) => (typeof value === 'object' ? withCommands(value, replace) : value))];
+}
 
 /** Translates a phrase into one language. */
 export type Translator = (phrase: Phrase | number) => string;
@@ -54,6 +78,7 @@ export function createTranslator(
   const cache = new Map<Sentence, ReturnType<typeof splitSentence>>();
   const translate: Translator = (phrase) => {
     if (typeof phrase !== 'object') return String(phrase);
+    if (isCommand(phrase)) return commandText(phrase);
     const [sentence] = phrase;
     let parts = cache.get(sentence);
     if (!parts) {
@@ -78,7 +103,7 @@ export type ReplacedSentences = Readonly<Partial<Record<Sentence, Sentence>>>;
 
 /** Replaces sentences in a phrase and in its values. */
 export function withSentences(phrase: Phrase | number, replaced: ReplacedSentences): Phrase | number {
-  if (typeof phrase !== 'object') return phrase;
+  if (typeof phrase !== 'object' || isCommand(phrase)) return phrase;
   const [sentence, ...values] = phrase;
   return [replaced[sentence] ?? sentence, ...values.map((value) => withSentences(value, replaced))];
 }
@@ -154,21 +179,18 @@ type MessageWithOffer = Message & { readonly offer?: Change; readonly argv?: rea
 
 /** Marks a text that offers a command which no trial can run, such as one of docker or one with a placeholder. */
 export function offering(offer: Change, text: Phrase): Message {
-  const message: Message = typeof text === 'string' ? verbatim(text) : [...text];
+  const message: Message = typeof text === 'string' ? verbatim(text) : ([...text] as Message);
   return Object.assign(message, { offer });
 }
 
-/**
- * A command of kafka-lab that a text offers. It keeps its arguments, so that a trial can run it.
- * @param quote quotes the words for the user's shell
- */
+/** A command of kafka-lab that a text offers. A trial can run it. */
 export function offeredCommand(
   offer: Change,
   words: readonly (string | number)[],
-  quote: (words: readonly string[]) => string = shellText,
+  shell: Command[0] = '$posix',
 ): Message {
   const argv = words.map(String);
-  return Object.assign(offering(offer, quote(['kafka-lab', ...argv])), { argv });
+  return Object.assign(offering(offer, [shell, 'kafka-lab', ...argv]), { argv });
 }
 
 /** The phrases that `offering` has marked, among these and their values. */

@@ -41,30 +41,33 @@ export function windowsText(words: readonly string[]): string {
 /** A value in the template of a command. It stays within one word, and a list gives a word for each entry. */
 export type CommandValue = string | number | readonly (string | number)[];
 
-/**
- * Builds a command line from a template. The template's own text stays as it is, and each word with a value is quoted.
- * @param join quotes words for one kind of shell
- */
-export function filledCommand(
-  texts: readonly string[],
-  values: readonly CommandValue[],
-  join: (words: readonly string[]) => string,
-): string {
-  const valueMark = '\0';
-  const remaining = [...values];
-  const filled = (word: string): string => {
-    const value = remaining[0];
-    if (word === valueMark && typeof value === 'object') return join((remaining.shift() as typeof value).map(String));
-    return join([word.replaceAll(valueMark, () => String(remaining.shift()))]);
-  };
-  const words = texts.join(valueMark).split(' ');
-  return words
-    .map((word) => (word.includes(valueMark) ? filled(word) : word))
-    .filter((word) => word !== '')
-    .join(' ');
+/** A word of a template. The shell reads one that the template has itself, such as `&&`. */
+export interface TemplateWord {
+  readonly text: string;
+  readonly hasValue: boolean;
 }
 
-/** The tag of a command for a POSIX shell, such as our own. A command that a user reads has the tag `suggested`. */
+export function templateWords(texts: readonly string[], values: readonly CommandValue[]): readonly TemplateWord[] {
+  const valueMark = '\0';
+  const remaining = [...values];
+  const filled = (word: string): readonly string[] => {
+    const value = remaining[0];
+    if (word === valueMark && typeof value === 'object') return (remaining.shift() as typeof value).map(String);
+    return [word.replaceAll(valueMark, () => String(remaining.shift()))];
+  };
+  const words = texts
+    .join(valueMark)
+    .split(' ')
+    .filter((word) => word !== '');
+  return words.flatMap((word) => filled(word).map((text) => ({ text, hasValue: word.includes(valueMark) })));
+}
+
+/**
+ * The tag of a line for a POSIX shell, such as our own. The template's own text stays as it is, and each word with a
+ * value is quoted. A command that a user reads has the tag `suggested`.
+ */
 export function shellLine(texts: TemplateStringsArray, ...values: readonly CommandValue[]): string {
-  return filledCommand(texts, values, shellText);
+  return templateWords(texts, values)
+    .map(({ text, hasValue }) => (hasValue ? shellWord(text) : text))
+    .join(' ');
 }

@@ -1,4 +1,4 @@
-import { english, type Message, verbatim } from '../../base/text/phrase';
+import { english, fixedCommand, type Message, verbatim } from '../../base/text/phrase';
 import { fileSystem } from '../host';
 import type { SystemError } from '../interfaces/files';
 import { dirname } from '../paths';
@@ -42,7 +42,7 @@ export class DamagedFileError extends ClusterFileError {}
 /** The error for a cluster's file that was truncated, overwritten or edited. */
 export function damagedFileError(path: string): DamagedFileError {
   return new DamagedFileError(
-    ['{0} is damaged and cannot be read. Create a new cluster with: kafka-lab init --force', path],
+    ['{0} is damaged and cannot be read. Create a new cluster with: {1}', path, fixedCommand`kafka-lab init --force`],
     path,
   );
 }

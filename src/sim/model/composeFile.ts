@@ -108,7 +108,7 @@ export function kafka4Reason(image: string): Message {
 }
 
 /** @param initCommand a command that reads the compose file, without --profile and --force */
-export function olderImageAdvice(initCommand: string): Message {
+export function olderImageAdvice(initCommand: Phrase): Message {
   return ['To start the file with Kafka 3.9: {0}', `${initCommand} --profile ${lastZooKeeperProfile} --force`];
 }
 

@@ -1,6 +1,6 @@
 import { javaStringHash } from '../../base/jvm/hashOrder';
 import { LimitReached } from '../../base/jvm/limit';
-import { english, type Message } from '../../base/text/phrase';
+import { english, fixedCommand, type Message } from '../../base/text/phrase';
 import type { ClusterNode } from './cluster';
 import type { ClusterState } from './clusterState';
 import type { Finding, ProjectFiles, StartExit } from './composeFile';
@@ -217,7 +217,11 @@ function parseProject(json: string): Project {
 
 /** @param field the place of the damage */
 export function damagedProjectMessage(field: string): Message {
-  return ['The stored compose file is damaged ({0}). Read it again: kafka-lab init --force --compose FILE', field];
+  return [
+    'The stored compose file is damaged ({0}). Read it again: {1}',
+    field,
+    fixedCommand`kafka-lab init --force --compose FILE`,
+  ];
 }
 
 /** A started container has the state of its node, because faults and `kafka-lab broker` also change the process. */

@@ -1,4 +1,4 @@
-import { english, nodePhrase, type Phrase } from '../../base/text/phrase';
+import { nodePhrase, type Phrase, phraseKey } from '../../base/text/phrase';
 import type { EventKind } from '../model/event';
 import type { StoryEvent } from './event';
 import type { StoryFacts } from './facts';
@@ -14,7 +14,7 @@ export function basicEvent(kind: EventKind, subject: Phrase, what: Phrase, group
 
 /** An event about a whole topic, not about one of its partitions. */
 export function topicEvent(topic: string, what: Phrase): StoryEvent {
-  return { ...basicEvent('topic', ['topic {0}', topic], what, english(what)), topic };
+  return { ...basicEvent('topic', ['topic {0}', topic], what, phraseKey(what)), topic };
 }
 
 /** An event about a node. `facts` is the cluster's state before the record that the event describes. */

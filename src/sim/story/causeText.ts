@@ -1,4 +1,5 @@
-import { english, type Message, nodePhrase, type Phrase } from '../../base/text/phrase';
+import type { Sentence } from '../../base/text/korean/sentences';
+import { english, nodePhrase, type Phrase } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
 import { type Cause, type DueCause, isByCommand, type LagCause } from '../model/causes';
 
@@ -32,7 +33,7 @@ export function commandOrReason(cause: Cause): Phrase {
 
 type Reasons = { readonly [Kind in DueCause['rule']]: (cause: Extract<DueCause, { readonly rule: Kind }>) => Phrase };
 
-function lagReason(sentence: Message[0], { node, config, followerIds }: LagCause): Phrase {
+function lagReason(sentence: Sentence, { node, config, followerIds }: LagCause): Phrase {
   if (!followerIds) return [sentence, nodeName(node), config.name];
   return ['brokers {0} were behind the leader for longer than {1}', followerIds.join(', '), config.name];
 }

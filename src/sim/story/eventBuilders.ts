@@ -1,4 +1,4 @@
-import { countPhrase, english, nodePhrase, type Phrase } from '../../base/text/phrase';
+import { countPhrase, nodePhrase, type Phrase, phraseKey } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
 import type { ProcessState } from '../model/cluster';
 import { ignoredRecords } from '../model/ignoredRecords';
@@ -58,7 +58,7 @@ export const eventBuilders: RecordReaders<[StoryFacts], Iterable<StoryEvent>> = 
     const what: Phrase = byHand
       ? ['no longer registered: its znode was deleted by hand']
       : [hasExpired ? 'no longer registered: its session expired' : 'no longer registered'];
-    yield nodeEvent('session', facts, brokerId, what, english(what));
+    yield nodeEvent('session', facts, brokerId, what, phraseKey(what));
   },
   *BrokerRegistrationChangeRecord({ brokerId, fenced, inControlledShutdown }, facts) {
     if (inControlledShutdown)
@@ -112,10 +112,10 @@ export const eventBuilders: RecordReaders<[StoryFacts], Iterable<StoryEvent>> = 
     const what: Phrase = unused ? ['{0} (stored, but brokers do not use this value)', change] : change;
     if (resourceType === 'topic') yield { ...topicEvent(resourceName, what), kind: 'config' };
     else if (resourceType === 'broker' && resourceName !== '')
-      yield nodeEvent('config', facts, Number(resourceName), what, english(what));
+      yield nodeEvent('config', facts, Number(resourceName), what, phraseKey(what));
     else {
       const subject: Phrase = resourceType === 'broker' ? ['all brokers'] : `${resourceType} ${resourceName}`;
-      yield basicEvent('config', subject, what, english(what));
+      yield basicEvent('config', subject, what, phraseKey(what));
     }
   },
   *ClearElrRecord({ topicName }) {

@@ -5,7 +5,8 @@ import { currentLesson } from './currentLesson';
 import type { Lesson } from './lesson';
 
 interface CostlyCommand {
-  readonly command: RegExp;
+  /** Whether it costs something with these arguments. The default is true. */
+  readonly isCostly?: (args: readonly string[]) => boolean;
   /** The work or the points that it costs now. */
   readonly cost: (lesson: Lesson) => Message | false;
   /** The dialog's button, if the label of the pressed one names no action. */
@@ -15,70 +16,69 @@ interface CostlyCommand {
 const isInOpenExam = (lesson: Lesson): boolean =>
   lesson.kind === 'exam' ? lesson.task.kind !== 'handIn' : lesson.kind === 'drill' && lesson.isInExam;
 
-/** A command is declared here once, and then every button that runs it asks first. */
-const costlyCommands: readonly CostlyCommand[] = [
-  { command: /^lab reset/, cost: () => ['Your changes in this step are taken back.'] },
-  {
-    command: /^lab (?:back|goto|start .*--again)/,
-    cost: () => ['The cluster returns to the beginning of an earlier step. Your changes since then are taken back.'],
-  },
-  {
-    command: /^lab skip/,
+const returning: CostlyCommand = {
+  cost: () => ['The cluster returns to the beginning of an earlier step. Your changes since then are taken back.'],
+};
+
+/** A command of kafka-lab is declared here once, by its name. Then every button that runs it asks first. */
+const costlyCommands: Readonly<Partial<Record<string, CostlyCommand>>> = {
+  'lab reset': { cost: () => ['Your changes in this step are taken back.'] },
+  'lab back': returning,
+  'lab goto': returning,
+  'lab start': { ...returning, isCostly: (args) => args.includes('--again') },
+  'lab skip': {
     cost: (lesson) =>
       lesson.kind === 'lab' &&
       !lesson.step.isDone && ['Your changes in this step are taken back, and it gives no points.'],
   },
-  {
-    command: /^lab solution/,
+  'lab solution': {
     cost: (lesson) =>
       lesson.kind === 'lab' &&
       lesson.step.hasOpenPoints && ['After that, this step gives no more points. A hint costs nothing.'],
     consent: ['Open the solution'],
   },
-  {
-    command: /^lab hand-in/,
+  'lab hand-in': {
     cost: (lesson) =>
       isInOpenExam(lesson) && ['This also hands in your unfinished exam. Its open tasks give no points.'],
   },
-  {
-    command: /^exam next --skip/,
+  'exam next': {
+    isCostly: (args) => args.includes('--skip'),
     cost: () => ['You cannot return to this task, and a missing answer gives no points.'],
   },
-  {
-    command: /^drill finish --give-up/,
+  'drill finish': {
+    isCostly: (args) => args.includes('--give-up'),
     cost: () => ['The drill ends, and you get the score for what you have done so far.'],
   },
-  {
-    command: /^drill quit/,
+  'drill quit': {
     cost: (lesson) => lesson.kind === 'drill' && ['The drill ends without a score. You cannot continue it.'],
   },
-  {
-    command: /^practice reset/,
+  'practice reset': {
     cost: (lesson) => lesson.kind === 'practice' && !lesson.isDone && ['Your changes in this exercise are taken back.'],
   },
-  {
-    command: /^practice hint/,
+  'practice skip': { cost: () => ['The exercise counts as missed, and you see its solution.'] },
+  'practice hint': {
     cost: (lesson) =>
       lesson.kind === 'practice' &&
       lesson.isSolutionNext &&
       !lesson.isMissed &&
       !lesson.isDone && ['The exercise counts as missed, and you see its solution.'],
   },
-  {
-    command: /^undo \d/,
+  undo: {
+    isCostly: (args) => args.length > 0,
     cost: (lesson) =>
       lesson.kind === 'own' && ['This takes back all your commands since the story. kafka-lab redo repeats them.'],
   },
-  { command: /^practice skip/, cost: () => ['The exercise counts as missed, and you see its solution.'] },
-];
+};
 
 /** Runs the command of a button in the terminal. It asks first if that costs work or points. */
 export function runAction(command: string, label: Message): void {
   const run = () => runInTerminal(command);
-  const declared = costlyCommands.find((each) => each.command.test(command.replace(/^kafka-lab /, '')));
+  const [, ...words] = command.split(' ');
+  const nameLength = Object.hasOwn(costlyCommands, words[0] ?? '') ? 1 : 2;
+  const declared = costlyCommands[words.slice(0, nameLength).join(' ')];
   const lesson = currentLesson.value?.ok ? currentLesson.value.value : undefined;
-  const cost = lesson && declared?.cost(lesson);
+  const cost = lesson && declared && declared.isCostly?.(words.slice(nameLength)) !== false && declared.cost(lesson);
   if (!cost) return run();
-  const consent = declared!.consent ?? label;
+  const consent = declared.consent ?? label;
   confirmFirst({ title: consent, texts: [cost], label: consent, run });
 }

@@ -1,7 +1,8 @@
 import { uuidText } from '../../base/jvm/uuid';
 import type { Profile, ProfileId } from '../../base/profiles/profile';
 import { profiles } from '../../base/profiles/profiles';
-import type { Message } from '../../base/text/phrase';
+import type { Message, Phrase } from '../../base/text/phrase';
+import { fixedCommand } from '../../base/text/phrase';
 import { unlessFailed } from '../../base/unlessFailed';
 import { useAndClose } from '../../base/useAndClose';
 import { ClusterFileError, withFileErrors } from '../../host/files/fileErrors';
@@ -121,9 +122,9 @@ export function requireUsablePath(path: string, mayReplace: boolean, forceComman
   if (!mayReplace) throw alreadyExistsError(path, forceCommand);
 }
 
-const defaultForceCommand = 'kafka-lab init --force';
+const defaultForceCommand: Phrase = fixedCommand`kafka-lab init --force`;
 
-function alreadyExistsError(path: string, forceCommand: string): ClusterFileError {
+function alreadyExistsError(path: string, forceCommand: Phrase): ClusterFileError {
   return new ClusterFileError(['There is a cluster already: {0}. Replace it with: {1}', path, forceCommand]);
 }
 
@@ -173,7 +174,7 @@ function writeAndSync(path: string, bytes: Uint8Array): void {
   });
 }
 
-function moveIntoPlace(draft: string, path: string, mayReplace: boolean, forceCommand: string): void {
+function moveIntoPlace(draft: string, path: string, mayReplace: boolean, forceCommand: Phrase): void {
   if (mayReplace && pathExists(path)) {
     // The merge comes first, so the existing cluster keeps all changes if the command is killed before the rename.
     withRemovableFile(path, mergeJournal, () => {

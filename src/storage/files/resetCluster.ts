@@ -1,3 +1,4 @@
+import { fixedCommand } from '../../base/text/phrase';
 import { ClusterFileError } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
 import { requireCluster } from '../store/clusterFile';
@@ -27,8 +28,9 @@ export function resetCluster(path: string, wallClock: () => number, recreate: (p
     restoreSnapshot(path, importedSnapshotName, wallClock);
   } else if (planJson === undefined)
     throw new ClusterFileError([
-      '{0} was created by an old kafka-lab that did not store its options. Replace it with: kafka-lab init --force',
+      '{0} was created by an old kafka-lab that did not store its options. Replace it with: {1}',
       path,
+      fixedCommand`kafka-lab init --force`,
     ]);
   else recreate(parseStoredPlan(planJson));
 }

@@ -1,3 +1,4 @@
+import type { Phrase } from '../../base/text/phrase';
 import { useAndClose } from '../../base/useAndClose';
 import { requireTrusted } from '../../host/files/ownership';
 import { fileSystem } from '../../host/host';
@@ -17,7 +18,7 @@ import { installClusterFile } from './createCluster';
  * @param forceCommand the command to suggest for replacing an existing `copy`; undefined allows replacing it
  * @throws ClusterFileError
  */
-export function saveCluster(path: string, copy: string, now = wallClock, forceCommand?: string): void {
+export function saveCluster(path: string, copy: string, now = wallClock, forceCommand?: Phrase): void {
   requireTrusted(path);
   useAndClose(openStore(path), (store) => {
     const session = new ClusterSession(store, now);
@@ -49,7 +50,7 @@ export function restoreCluster(
   copy: string,
   path: string,
   now = wallClock,
-  forceCommand?: string,
+  forceCommand?: Phrase,
   isImported = false,
 ): void {
   installClusterFile(

@@ -1,4 +1,5 @@
 import { compareTexts } from '../../base/compareTexts';
+import type { Phrase } from '../../base/text/phrase';
 import { ClusterFileError, NoClusterError, withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
 import { unlessMissing } from '../../host/files/unlessMissing';
@@ -56,7 +57,7 @@ function snapshotIn(folder: string, file: string): Snapshot | undefined {
  * @throws ClusterFileError when an earlier snapshot may not be replaced, when there is no cluster, or when the folder
  * is not writable or is controlled by another user
  */
-export function saveSnapshot(clusterPath: string, name: string, wallClock: () => number, forceCommand?: string): void {
+export function saveSnapshot(clusterPath: string, name: string, wallClock: () => number, forceCommand?: Phrase): void {
   requireTrusted(clusterPath);
   requireCluster(clusterPath);
   const path = snapshotPathOf(clusterPath, name);

@@ -1,3 +1,4 @@
+import { fixedCommand } from '../../base/text/phrase';
 import { TranslatedCommandError } from '../../base/text/translatedCommandError';
 import type { ClusterStore } from '../../sim/model/store';
 import { lastInstantMs, maxDurationMs } from '../../sim/model/time';
@@ -63,8 +64,9 @@ export class SessionTime {
     const laterMs = this.store.view.nowMs + Math.min(ms, maxDurationMs);
     if (laterMs > lastInstantMs)
       throw new TranslatedCommandError([
-        "the cluster's clock cannot move past {0}. Create a new cluster with: kafka-lab init --force",
+        "the cluster's clock cannot move past {0}. Create a new cluster with: {1}",
         new Date(lastInstantMs).toISOString(),
+        fixedCommand`kafka-lab init --force`,
       ]);
     return laterMs;
   }

@@ -1,3 +1,4 @@
+import { fixedCommand } from '../../base/text/phrase';
 import { succeeds, unlessFailed, unlessThrown } from '../../base/unlessFailed';
 import { useAndClose } from '../../base/useAndClose';
 import {
@@ -161,7 +162,7 @@ function requireVersion(path: string, version: number): void {
     throw new ClusterFileError([
       '{0}. {1}',
       ['{0} was made by a newer kafka-lab (file version {1}, this one knows {2})', path, version, schemaVersion],
-      ['Update kafka-lab, or create a new cluster with: kafka-lab init --force'],
+      ['Update kafka-lab, or create a new cluster with: {0}', fixedCommand`kafka-lab init --force`],
     ]);
   if (version < 1) throw damagedFileError(path);
 }

@@ -2,7 +2,7 @@
 
 import { hidesNewRecord } from './clients';
 import { failsWrite, takesWrite } from './explain/symptoms';
-import { type Hearing, type Judges, judge, judgedBy, partOfValue, type Verdict } from './judge';
+import { type Hearing, type Judges, judge, judgedBy, nextSentence, partOfValue, type Verdict } from './judge';
 import { isInternal, type Moment, type Partition } from './moment';
 import { isBlocked } from './status/internalTopics';
 import { holdsForAll, lacksReplicas, runs } from './trials';
@@ -84,7 +84,7 @@ const losesRecords = (count: number, hearing: Hearing): Promise<Verdict> =>
   });
 
 const ofValue = (...values: Parameters<typeof judge>[0]) => judgedBy('property/omissions', ...values);
-const reservation = judge([otherSentence, textLike('(?=.)')], () => true);
+const reservation = judge([otherSentence, nextSentence], () => true);
 
 export const descriptionJudges: Judges = {
   ...Object.fromEntries(effects.flatMap(([one, several, holds]) => [one, several].map((kind) => [kind, holds]))),
@@ -148,7 +148,7 @@ export const descriptionJudges: Judges = {
     ({ now }, count) => count <= now.allPartitions.filter(isInternal).filter(lacksReplicas).length,
   ),
 
-  'In {0}, {1}': ofValue(duration, textLike('(?=.)')),
+  'In {0}, {1}': ofValue(duration, nextSentence),
   'all replicas of {0} are in sync.': ofValue(subject),
   'writes and reads work again in {0}.': ofValue(subject),
   'broker {0} leads {1} after an unclean election.': ofValue(number, subject),

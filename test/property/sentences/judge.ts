@@ -60,7 +60,7 @@ export function judge<const Values extends readonly unknown[]>(
   return { values, holds } as unknown as Judge;
 }
 
-const nextSentence = textLike('(?=.)');
+export const nextSentence = textLike('(?=.)');
 
 /** The template only introduces another sentence, as "Risk: {0}" does. That one must follow, and goes to its judge. */
 export const introduction = judge([nextSentence], () => true);
@@ -148,7 +148,7 @@ export class Court {
 function patternOf(kind: string, values: readonly Value<unknown>[]): string {
   const seen = new Set<string>();
   // What an introduction introduces reaches to the end of the sentence.
-  return (values[0] === nextSentence ? kind.replace(/\.$/, '') : kind)
+  return (values.at(-1) === nextSentence ? kind.replace(/\.$/, '') : kind)
     .replaceAll(/[^\w {}]/g, '\\$&')
     .replace(/^[a-z]/, (letter) => `[${letter}${letter.toUpperCase()}]`)
     .replaceAll(/\{(\d)\}/g, (_, index: string) => {

@@ -81,8 +81,8 @@ export const composeSentences = {
   'it formats its storage with a random cluster id. Give all nodes the same KAFKA_KRAFT_CLUSTER_ID':
     '임의의 클러스터 ID로 스토리지를 포맷합니다. 모든 노드에 같은 KAFKA_KRAFT_CLUSTER_ID를 지정하세요',
   '{0}. For a similar cluster without the file: {1}': '{0}. 파일 없이 비슷한 클러스터 만들기: {1}',
-  'The stored compose file is damaged ({0}). Read it again: kafka-lab init --force --compose FILE':
-    '저장된 compose 파일이 손상되었습니다({0}). 다시 읽기: kafka-lab init --force --compose FILE',
+  'The stored compose file is damaged ({0}). Read it again: {1}':
+    '저장된 compose 파일이 손상되었습니다({0}). 다시 읽기: {1}',
   'Kafka holds JMX_PORT, so the tools fail in its container. Use: docker exec -e JMX_PORT= {0} ...':
     'Kafka가 JMX_PORT를 사용 중이어서 같은 컨테이너의 도구가 실패합니다. 이렇게 실행하세요: docker exec -e JMX_PORT= {0} ...',
 } as const;

@@ -28,8 +28,8 @@ export const containerSentences = {
     '이 클러스터의 메타데이터가 {0}에만 있어서 별도의 클러스터를 시작하게 됩니다',
   'kafka-lab: {0} has taken the id {1} with an empty disk.':
     'kafka-lab: {0} 컨테이너가 빈 디스크로 ID {1}{을/를} 넘겨받았습니다.',
-  'Unlike in Docker, the data of {0} is gone. To go back: kafka-lab undo':
-    'Docker와 달리 {0}의 데이터는 사라집니다. 되돌리기: kafka-lab undo',
+  'Unlike in Docker, the data of {0} is gone. To go back: {1}':
+    'Docker와 달리 {0}의 데이터는 사라집니다. 되돌리기: {1}',
   'The znode /migration exists. If it is from an earlier attempt, Kafka skips the copy and deletes the topics.':
     '/migration znode가 이미 있습니다. 이전 시도에서 남은 것이면 Kafka는 복사를 건너뛰고 토픽을 삭제합니다.',
   'Delete it first: {0}': '먼저 삭제하세요: {0}',

@@ -61,8 +61,8 @@ export const drillSentences = {
   'A command costs {0} s of cluster time, and a repair {1} s.':
     '클러스터 시간으로 명령 하나에 {0}초, 수리 한 번에 {1}초가 걸립니다.',
   'Drill "{0}" (seed {1}, level {2})': '훈련 "{0}" (시드 {1}, 레벨 {2})',
-  'How to repair, name the cause and finish: kafka-lab drill': '복구하고, 원인을 답하고, 끝내는 방법: kafka-lab drill',
-  'A hint costs no points: kafka-lab drill hint': '힌트는 감점이 없습니다: kafka-lab drill hint',
+  'How to repair, name the cause and finish: {0}': '복구하고, 원인을 답하고, 끝내는 방법: {0}',
+  'A hint costs no points: {0}': '힌트는 감점이 없습니다: {0}',
   'Time since the alert: {0}': '알람 후 지난 시간: {0}',
 
   // Guidance for the learner.
@@ -71,10 +71,10 @@ export const drillSentences = {
   'Do not make the cluster less safe. No record may be lost or processed twice.':
     '레플리카와 설정의 안전성을 낮추거나 레코드를 유실·누락·중복시키면 안 됩니다.',
   'a hint. Also: kafka-lab explain WORD': '힌트. 용어는 kafka-lab explain WORD',
-  'An exam has no hints. Go on with: kafka-lab exam': '시험에는 힌트가 없습니다. 계속하기: kafka-lab exam',
+  'An exam has no hints. Go on with: {0}': '시험에는 힌트가 없습니다. 계속하기: {0}',
   'You have already repaired this fault. The hint helps you to name its cause.':
     '이 장애는 이미 복구했습니다. 힌트를 보고 원인을 진단해 보세요.',
-  'Still stuck? kafka-lab drill hint': '아직 막혀 있으면: kafka-lab drill hint',
+  'Still stuck? {0}': '아직 막혀 있으면: {0}',
   'That was the last hint. After the repair: kafka-lab drill finish':
     '마지막 힌트입니다. 복구를 마쳤으면: kafka-lab drill finish',
   '{0} (fault {1} of 2)': '{0} (장애 {1}/2)',
@@ -83,8 +83,8 @@ export const drillSentences = {
   'what that means': '단서의 의미',
   'These commands show the cause. Look for what is unusual.':
     '다음 명령의 출력에 원인이 드러납니다. 평소와 다른 점을 찾아보세요.',
-  'During a drill, explain knows only words, settings and errors. Stuck? kafka-lab drill hint':
-    '훈련 중에는 용어, 설정, 오류만 설명합니다. 막히면: kafka-lab drill hint',
+  'During a drill, explain knows only words, settings and errors. {0}':
+    '훈련 중에는 용어, 설정, 오류만 설명합니다. {0}',
   "During a drill, this text has Kafka's defaults, not the cluster's values.":
     '훈련 중에는 클러스터의 실제 값 대신 Kafka 기본값으로 설명합니다.',
   'Your diagnosis is now: {0}': '현재 진단: {0}',
@@ -93,7 +93,7 @@ export const drillSentences = {
   'You have named only one of the two causes. Finish anyway?': '원인 두 개 중 하나만 진단했습니다. 그래도 끝낼까요?',
   'The incident is not over, or the cluster is too weak. Finish anyway?':
     '장애가 남아 있거나 클러스터가 취약한 상태입니다. 그래도 끝낼까요?',
-  'The drill goes on. Stuck? kafka-lab drill hint': '훈련을 계속합니다. 막히면: kafka-lab drill hint',
+  'The drill goes on. {0}': '훈련을 계속합니다. {0}',
   'Not passed: {0}.': '통과하지 못한 이유: {0}',
   'a cause is missing or wrong': '진단이 빠졌거나 틀림',
   'the repair is not complete': '복구 미완료',
@@ -105,8 +105,8 @@ export const drillSentences = {
     '{0} 때문에 세그먼트가 너무 자주 생겨 브로커의 파일 디스크립터가 고갈될 수 있습니다.',
 
   // During a drill.
-  '{0} is not open during a drill. See what is open: kafka-lab drill':
-    '훈련 중에는 {0} 명령을 쓸 수 없습니다. 쓸 수 있는 명령 보기: kafka-lab drill',
+  '{0} is not open during a drill. See what is open: {1}':
+    '훈련 중에는 {0} 명령을 쓸 수 없습니다. 쓸 수 있는 명령 보기: {1}',
   'Write a duration of at most 30 days, such as: kafka-lab clock advance 2m':
     '30일 이하의 시간을 쓰세요. 예: kafka-lab clock advance 2m',
   'its process exits with an error. See: kafka-lab log {1}':
@@ -167,8 +167,7 @@ export const drillSentences = {
     '기록했습니다. 훈련을 끝내기 전까지는 진단을 바꿀 수 있습니다. 끝내기: kafka-lab drill finish',
   'Name the cause first: kafka-lab drill diagnose CAUSE:WHERE. To end without it, add --give-up':
     '먼저 원인을 진단하세요: kafka-lab drill diagnose CAUSE:WHERE. 진단 없이 끝내려면 --give-up을 붙이세요',
-  'This drill belongs to an exam. Go on with: kafka-lab exam next':
-    '이 훈련은 시험의 일부입니다. 계속하기: kafka-lab exam next',
+  'This drill belongs to an exam. Go on with: {0}': '이 훈련은 시험의 일부입니다. 계속하기: {0}',
 
   // The list.
   Drill: '훈련',
@@ -378,7 +377,7 @@ export const drillSentences = {
     '알람이 같아도 원인은 서로 다릅니다. *는 힌트를 보고 받은 점수입니다.',
   'L1 to L3 are the levels. Choose both: kafka-lab drill start 5 --level 2':
     'L1~L3은 레벨입니다. 훈련과 레벨 고르기: kafka-lab drill start 5 --level 2',
-  'A drill is running. Show its alert: kafka-lab drill': '훈련이 진행 중입니다. 알람 보기: kafka-lab drill',
+  'A drill is running. Show its alert: {0}': '훈련이 진행 중입니다. 알람 보기: {0}',
   "Besides Kafka's tools, you have: kafka-lab broker list, kafka-lab log ID":
     'Kafka 도구 외에 쓸 수 있는 명령: kafka-lab broker list, kafka-lab log ID',
 } as const;

@@ -54,18 +54,18 @@ export const examSentences = {
     '이 폴더에서 시작한 시험이 없습니다. 시작하려면: kafka-lab exam start FILE',
   '{0} is damaged. Begin again: kafka-lab exam start FILE --again':
     '{0} 파일이 손상되었습니다. 다시 시작하세요: kafka-lab exam start FILE --again',
-  'An exam is not handed in yet. Go on with: kafka-lab exam. To discard it, add --again':
-    '아직 제출하지 않은 시험이 있습니다. 계속하려면 kafka-lab exam을 실행하고, 버리려면 --again을 붙이세요',
+  'An exam is not handed in yet. Go on with: {0}. To discard it, add --again':
+    '아직 제출하지 않은 시험이 있습니다. 계속하려면 {0}을 실행하고, 버리려면 --again을 붙이세요',
   '{0}: task {1} of {2}': '{0}: {2}문항 중 {1}번',
-  'Answer: kafka-lab exam answer NUMBER': '답하기: kafka-lab exam answer 번호',
-  'Your answer is {0}. You can change it until: kafka-lab exam next':
-    '{0}번을 골랐습니다. 다음 명령을 실행하기 전까지 바꿀 수 있습니다: kafka-lab exam next',
-  'Answer first: kafka-lab exam answer NUMBER. To go on without an answer, add --skip':
-    '먼저 답하세요: kafka-lab exam answer 번호. 답하지 않고 넘어가려면 --skip을 붙이세요',
+  'Answer: {0} NUMBER': '답하기: {0} 번호',
+  'Your answer is {0}. You can change it until: {1}':
+    '{0}번을 골랐습니다. 다음 명령을 실행하기 전까지 바꿀 수 있습니다: {1}',
+  'Answer first: {0} NUMBER. To go on without an answer, add --skip':
+    '먼저 답하세요: {0} 번호. 답하지 않고 넘어가려면 --skip을 붙이세요',
   'Name the cause first: kafka-lab drill diagnose CAUSE:WHERE. To go on without it, add --skip':
     '먼저 원인을 진단하세요: kafka-lab drill diagnose CAUSE:WHERE. 진단 없이 넘어가려면 --skip을 붙이세요',
-  'Noted. You can change the diagnosis until: kafka-lab exam next':
-    '진단을 기록했습니다. 다음 명령을 실행하기 전까지 바꿀 수 있습니다: kafka-lab exam next',
+  'Noted. You can change the diagnosis until: {0}':
+    '진단을 기록했습니다. 다음 명령을 실행하기 전까지 바꿀 수 있습니다: {0}',
   'end the drill, and go on with the exam': '훈련을 끝내고 다음 문항으로 넘어가기',
   'That was the last task. Hand the exam in: kafka-lab exam hand-in --name NAME':
     '모든 문항이 끝났습니다. 시험을 제출하세요: kafka-lab exam hand-in --name 이름',
@@ -79,8 +79,8 @@ export const examSentences = {
     '다음 파일에서 명령이 사용한 내용도 들어 있습니다: {0}. 설정의 비밀번호와 주석은 저장하지 않습니다.',
   'It also contains the input of your commands. Records are stored as you wrote them.':
     '명령에 입력한 내용도 들어 있습니다. 레코드는 입력한 그대로 저장됩니다.',
-  "{0} is closed during an exam's questions. Go on with: kafka-lab exam. To end it: kafka-lab exam hand-in":
-    '시험 문제를 푸는 동안에는 {0} 명령을 쓸 수 없습니다. 계속하려면: kafka-lab exam. 시험을 끝내려면: kafka-lab exam hand-in',
+  "{0} is closed during an exam's questions. Go on with: {1}. To end it: kafka-lab exam hand-in":
+    '시험 문제를 푸는 동안에는 {0} 명령을 쓸 수 없습니다. 계속하려면: {1}. 시험을 끝내려면: kafka-lab exam hand-in',
 
   // The start screen and the texts of a drill.
   'broker config only shows settings. To change one: kafka-lab broker start ID --broker-config NAME=VALUE':
@@ -100,8 +100,7 @@ export const examSentences = {
   'Exam or drill': '시험 또는 훈련',
   'Tasks done': '푼 문항',
   'Replayed drills': '재실행한 훈련',
-  'A question of your exam is waiting. Show it: kafka-lab exam':
-    '아직 풀어야 할 시험 문제가 있습니다. 문제 보기: kafka-lab exam',
+  'A question of your exam is waiting. Show it: {0}': '아직 풀어야 할 시험 문제가 있습니다. 문제 보기: {0}',
   'This folder has no lab, finished drill or exam to hand in': '이 폴더에는 제출할 실습, 완료한 훈련, 시험이 없습니다',
   'Wrote {0} (labs: {1}, drills: {2}, exams: {3}). It contains your answers and commands. Give it to your trainer.':
     '{0} 파일을 만들었습니다(실습 {1}개, 훈련 {2}개, 시험 {3}개). 답안과 입력한 명령이 들어 있습니다. 강사에게 전달하세요.',

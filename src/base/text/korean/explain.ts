@@ -114,7 +114,7 @@ export const explainSentences = {
   '{0} similar events, for example {1}': '비슷한 이벤트 {0}건, 예: {1}',
   '... and {0} more: kafka-lab events': '... 그 밖에 {0}건: kafka-lab events',
   'Explain the present state: {0}': '현재 상태의 이유 보기: {0}',
-  'Take it back: kafka-lab undo': '되돌리기: kafka-lab undo',
+  'Take it back: {0}': '되돌리기: {0}',
 
   // A partition's state.
   '{0}: leader {1}, replicas {2}, ISR {3}, leader epoch {4}': '{0}: 리더 {1}, 레플리카 {2}, ISR {3}, 리더 에포크 {4}',

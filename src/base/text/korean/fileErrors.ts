@@ -23,8 +23,8 @@ export const fileErrorSentences = {
     '{0}에 임시 클러스터용 폴더를 만들 수 없습니다({1}). {2}{을/를} 쓰기 가능한 폴더로 지정하세요',
   '{0} was imported, and the snapshot {1} no longer exists. Import it again with: kafka-lab import FILE --force':
     '{0}{은/는} 불러온 클러스터인데 스냅샷 {1}{이/가} 없어졌습니다. 다시 불러오기: kafka-lab import FILE --force',
-  '{0} was created by an old kafka-lab that did not store its options. Replace it with: kafka-lab init --force':
-    '{0}{은/는} 옵션을 저장하지 않는 예전 kafka-lab으로 만들었습니다. 새로 만들기: kafka-lab init --force',
+  '{0} was created by an old kafka-lab that did not store its options. Replace it with: {1}':
+    '{0}{은/는} 옵션을 저장하지 않는 예전 kafka-lab으로 만들었습니다. 새로 만들기: {1}',
 
   // Exported labs.
   'There is a file already: {0}. If it is an exported lab, replace it with: {1}':
@@ -37,8 +37,8 @@ export const fileErrorSentences = {
     '내보낸 실습 파일이 아니거나 손상되어 사용할 수 없습니다: {0}',
 
   // The cluster's file.
-  '{0} is damaged and cannot be read. Create a new cluster with: kafka-lab init --force':
-    '{0}{이/가} 손상되어 읽을 수 없습니다. 새 클러스터 만들기: kafka-lab init --force',
+  '{0} is damaged and cannot be read. Create a new cluster with: {1}':
+    '{0}{이/가} 손상되어 읽을 수 없습니다. 새 클러스터 만들기: {1}',
   '{0} was replaced by another kafka-lab command just now: try again':
     '방금 다른 kafka-lab 명령이 {0}{을/를} 교체했습니다. 다시 시도하세요',
   '{0} is open in another command, such as a console consumer or kafka-lab serve. Stop it, then try again':
@@ -80,8 +80,7 @@ export const fileErrorSentences = {
     '{0}{은/는} SQLite 저널과 이름만 같은 파일입니다. 다른 곳으로 옮긴 뒤 다시 시도하세요',
   '{0} was made by a newer kafka-lab (file version {1}, this one knows {2})':
     '{0}{은/는} 상위 버전의 kafka-lab으로 만든 파일입니다(파일 버전 {1}, 지원하는 버전 {2})',
-  'Update kafka-lab, or create a new cluster with: kafka-lab init --force':
-    'kafka-lab을 업데이트하거나 새 클러스터를 만드세요: kafka-lab init --force',
+  'Update kafka-lab, or create a new cluster with: {0}': 'kafka-lab을 업데이트하거나 새 클러스터를 만드세요: {0}',
   '{0} is in use, or its last command was killed: a part of it is in {0}-wal':
     '{0}{이/가} 사용 중이거나 마지막 명령이 강제 종료되어 내용 일부가 {0}-wal에 있습니다',
   'Let a kafka-lab command finish there, or ask for a file that kafka-lab export has written':
@@ -100,8 +99,8 @@ export const fileErrorSentences = {
   // Limits.
   'Standard input': '표준 입력',
   '{0} is larger than 200 MB, or never ends': '{0}의 크기가 200 MB를 넘거나 끝이 없습니다',
-  "the cluster's clock cannot move past {0}. Create a new cluster with: kafka-lab init --force":
-    '클러스터 시간은 {0}까지입니다. 새 클러스터 만들기: kafka-lab init --force',
+  "the cluster's clock cannot move past {0}. Create a new cluster with: {1}":
+    '클러스터 시간은 {0}까지입니다. 새 클러스터 만들기: {1}',
   'KAFKA_LAB_FROM must be here, inside or outside, not {0}':
     'KAFKA_LAB_FROM은 here, inside, outside 중 하나여야 합니다(현재 {0})',
   'The shell has already ended, so it cannot run: {0}': '셸이 이미 종료되어 실행할 수 없습니다: {0}',

@@ -41,8 +41,8 @@ export const fileSentences = {
     '실습 {0}{과/와} 진행 상황을 {1}에 저장했습니다. 다른 곳에서 이어서 하기: {2}',
   'Wrote the cluster to {0}. Another user can load it with: {1}':
     '클러스터를 {0}에 저장했습니다. 다른 사용자가 불러오려면: {1}',
-  'Loaded the lab {0} with its progress. Continue it with: kafka-lab lab':
-    '실습 {0}{과/와} 진행 상황을 불러왔습니다. 이어서 하기: kafka-lab lab',
+  'Loaded the lab {0} with its progress. Continue it with: {1}':
+    '실습 {0}{과/와} 진행 상황을 불러왔습니다. 이어서 하기: {1}',
   'Loaded the cluster from {0} into {1}': '{0}의 클러스터를 {1}에 불러왔습니다',
   'the folder is incomplete. Free some space, and repeat the command':
     '폴더가 완성되지 않았습니다. 디스크 공간을 확보한 뒤 명령을 다시 실행하세요',

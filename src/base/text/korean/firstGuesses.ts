@@ -21,7 +21,7 @@ export const firstGuessSentences = {
   '{0} has no options.': '{0}에는 옵션이 없습니다.',
   'The options of {0}: {1}': '{0}의 옵션: {1}',
   'Try: {0}': '이렇게 해 보세요: {0}',
-  'To take it back: kafka-lab undo': '되돌리기: kafka-lab undo',
+  'To take it back: {0}': '되돌리기: {0}',
   'Here, when all replicas are in sync: {0}': '여기서는 모든 레플리카가 동기화된 뒤에 실행하세요: {0}',
   'Here, this command edits the file and restarts: {0}': '여기서는 이 명령이 파일을 고치고 재시작합니다: {0}',
   '{0} Here, only a new cluster in another folder can have it: {1}':

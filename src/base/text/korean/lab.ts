@@ -15,27 +15,24 @@ export const labSentences = {
   'Now try it:': '직접 실행해 보세요:',
   Hint: '힌트',
   Solution: '해답',
-  'Answer: kafka-lab lab answer {0}': '답하기: kafka-lab lab answer {0}',
+  'Answer: {1} {0}': '답하기: {1} {0}',
   'Your answer': '내 답',
   'Choose your answer with the arrow keys.': '화살표 키로 답을 고르세요.',
   'Your answer (press Enter to answer later)': '내 답 (나중에 답하려면 Enter)',
-  'The question stays open. Answer it when you like: kafka-lab lab answer':
-    '질문은 그대로 남아 있습니다. 나중에 답하기: kafka-lab lab answer',
-  'Done? kafka-lab lab check    Stuck? kafka-lab lab hint':
-    '다 했으면: kafka-lab lab check    막히면: kafka-lab lab hint',
-  'Go on: kafka-lab lab next': '다음으로: kafka-lab lab next',
+  'The question stays open. Answer it when you like: {0}': '질문은 그대로 남아 있습니다. 나중에 답하기: {0}',
+  '{0}    {1}': '{0}    {1}',
+  'Go on: {0}': '다음으로: {0}',
   '-- Press Enter to read on --': '-- 계속 읽으려면 Enter --',
   'A prompt that checks your work after each command: {0}': '명령마다 자동으로 확인해 주는 프롬프트: {0}',
   'A command of this step has not worked yet. Run:': '이 단계의 명령이 아직 성공하지 않았습니다. 다음을 실행하세요:',
-  'Then: kafka-lab lab check    Or go on without it: kafka-lab lab next':
-    '그다음: kafka-lab lab check    그냥 넘어가려면: kafka-lab lab next',
+  'Then: {0}    Or go on without it: {1}': '그다음: {0}    그냥 넘어가려면: {1}',
   'A command of step {0} did not work. To try it again: {1}': '{0}단계의 명령이 실패했습니다. 다시 해 보려면: {1}',
   'When you are ready: {0}': '준비되면: {0}',
   'repeated warnings left out: {0}': '반복되는 경고 {0}개를 생략했습니다',
   'Step {0} is done.': '{0}단계를 마쳤습니다.',
   '"{0}" is done.': '"{0}" 실습을 마쳤습니다.',
   'The next one: {0}    Leave the lab: kafka-lab lab quit': '다음 실습: {0}    실습 나가기: kafka-lab lab quit',
-  'The step is not done yet. Stuck? kafka-lab lab hint': '아직 맞지 않는 조건이 있습니다. 막히면: kafka-lab lab hint',
+  'The step is not done yet. {0}': '아직 맞지 않는 조건이 있습니다. {0}',
   'Take back that command and the changes after it:': '그 명령과 이후의 변경을 되돌리세요:',
   'Note: this lab does not use the topic "{0}". Did you mistype a name?':
     '참고: "{0}" 토픽은 이 실습에서 쓰지 않습니다. 이름에 오타가 없는지 확인하세요.',
@@ -49,9 +46,8 @@ export const labSentences = {
   'Later steps need files that are not in your folder yet. Create them with:':
     '이후 단계에 필요한 파일입니다. 아래 명령으로 직접 만드세요:',
   'kafka-lab ran this for you:': '대신 실행한 명령:',
-  'No other hint now. Show the solution: kafka-lab lab solution    Start the step again: kafka-lab lab reset':
-    '지금은 다른 힌트가 없습니다. 해답 보기: kafka-lab lab solution    단계 다시 시작: kafka-lab lab reset',
-  'Still stuck? kafka-lab lab hint': '아직 막혀 있으면: kafka-lab lab hint',
+  'No other hint now. Show the solution: {0}    Start the step again: {1}':
+    '지금은 다른 힌트가 없습니다. 해답 보기: {0}    단계 다시 시작: {1}',
   'Your answer: {0}. The result of the step shows whether it is right.':
     '{0}{으로/로} 답했습니다. 정답은 이 단계를 마칠 때 나옵니다.',
   'Your answer: {0}': '{0}{으로/로} 답했습니다.',
@@ -66,8 +62,7 @@ export const labSentences = {
   'Then finish the step:': '이어서 남은 명령을 실행하세요:',
   'Or start the step again: {0}': '이 단계를 처음부터 다시 하려면: {0}',
   'To finish the step from here, run:': '지금 상태에서 다음 명령을 실행하면 이 단계가 끝납니다:',
-  'You have reached the goal of this step. Go on: kafka-lab lab next':
-    '이 단계의 목표를 이미 달성했습니다. 다음으로: kafka-lab lab next',
+  'You have reached the goal of this step. Go on: {0}': '이 단계의 목표를 이미 달성했습니다. 다음으로: {0}',
   'The labs follow the order of kafka-lab lab list, not their numbers.':
     '실습은 번호가 아니라 kafka-lab lab list의 순서대로 이어집니다.',
   'Take the labs from top to bottom. Their numbers do not show the order.':
@@ -93,7 +88,6 @@ export const labSentences = {
   done: '완료',
   'in progress': '진행 중',
   begun: '시작함',
-  'Go on: kafka-lab lab': '이어서 하기: kafka-lab lab',
   'Your own cluster is back. Go on with the lab: kafka-lab lab start {0}':
     '내 클러스터로 돌아왔습니다. 실습 이어서 하기: kafka-lab lab start {0}',
   'You left the finished lab. Choose the next one: kafka-lab lab list':
@@ -111,10 +105,10 @@ export const labSentences = {
     '이 실습은 시나리오가 하나뿐입니다. --seed 없이 시작하세요',
   'You started this lab with other options. Add --again to restart it, or leave out {0} to continue':
     '이 실습은 다른 옵션으로 이미 진행 중입니다. 새로 시작하려면 --again을 함께 쓰고, 이어서 하려면 {0} 없이 실행하세요',
-  'There is a question to answer first: kafka-lab lab answer': '먼저 답할 질문이 있습니다: kafka-lab lab answer',
+  'There is a question to answer first: {0}': '먼저 답할 질문이 있습니다: {0}',
   'There is no step {0}': '{0}단계는 없습니다',
-  'You have not reached step {0} yet. Finish this step, or run: kafka-lab lab skip':
-    '{0}단계는 아직 시작하지 않았습니다. 현재 단계를 마치거나 건너뛰세요: kafka-lab lab skip',
+  'You have not reached step {0} yet. Finish this step, or run: {1}':
+    '{0}단계는 아직 시작하지 않았습니다. 현재 단계를 마치거나 건너뛰세요: {1}',
   'This is the first step': '첫 단계입니다',
   'An older kafka-lab began this exam, so its questions keep their language.':
     '이전 버전의 kafka-lab에서 시작한 시험이라 문제의 언어는 바뀌지 않습니다.',
@@ -122,7 +116,7 @@ export const labSentences = {
   'Answer with a number': '숫자만 입력하세요',
   'Answer with ids such as 1,2,3': '1,2,3처럼 ID를 나열해 답하세요',
   'Answer with a number from 1 to {0}': '1부터 {0}까지의 번호로 답하세요',
-  'Add your answer: kafka-lab lab answer {0}': '답을 함께 입력하세요: kafka-lab lab answer {0}',
+  'Add your answer: {1} {0}': '답을 함께 입력하세요: {1} {0}',
   'The lab cannot be prepared: {0}': '실습을 준비할 수 없습니다: {0}',
 
   // The prompt of `kafka-lab shell`, and the table of `kafka-lab lab report`.
@@ -139,10 +133,10 @@ export const labSentences = {
   'Skipped steps': '건너뛴 단계',
   no: '아니요',
   '{1} of {0}': '{0}개 중 {1}개',
-  'Show the step again: kafka-lab lab status': '단계 다시 보기: kafka-lab lab status',
+  'Show the step again: {0}': '단계 다시 보기: {0}',
   'You have started no lab in this folder': '이 폴더에서 시작한 실습이 없습니다',
   'You are in the lab "{0}".': '"{0}" 실습을 진행 중입니다.',
-  'Step {0} is waiting: "{1}". Show it: kafka-lab lab': '지금은 {0}단계 "{1}"입니다. 단계 보기: kafka-lab lab',
+  'Step {0} is waiting: "{1}". Show it: {2}': '지금은 {0}단계 "{1}"입니다. 단계 보기: {2}',
   'Your name for the trainer:': '강사에게 보일 이름:',
   'For all your work in one file: kafka-lab lab hand-in --all':
     '모든 결과를 파일 하나로 제출하기: kafka-lab lab hand-in --all',
@@ -162,8 +156,7 @@ export const labSentences = {
   'answer the open question': '질문에 답하기',
   'Everything that you changed in the cluster during this step is taken back.':
     '이 단계에서 클러스터에 직접 변경한 내용은 모두 되돌렸습니다.',
-  'The step is not done yet: {0}. Stuck? kafka-lab lab hint':
-    '아직 단계가 끝나지 않았습니다: {0}. 막혔다면: kafka-lab lab hint',
+  'The step is not done yet: {0}. {1}': '아직 단계가 끝나지 않았습니다: {0}. {1}',
   'Your way may work too. If you prefer the way of the solution, first run:':
     '지금 방법으로도 풀 수 있을지 모릅니다. 해답대로 진행하려면 먼저 실행하세요:',
   'The consumer has read no record.': '컨슈머가 레코드를 하나도 읽지 못했습니다.',
@@ -175,7 +168,7 @@ export const labSentences = {
     '콘솔 프로듀서는 reader 속성 parse.key=true와 key.separator를 지정해야 키를 읽습니다.',
   'You left out {0}.': '{0} 옵션이 빠졌습니다.',
   'You typed {0}, but the step needs {1}.': '입력한 값은 {0}, 이 단계에 필요한 값은 {1}입니다.',
-  'Try again. Stuck? kafka-lab lab hint': '다시 해 보세요. 막혔다면: kafka-lab lab hint',
+  'Try again. {0}': '다시 해 보세요. {0}',
   'That blocks this step.': '이대로는 이 단계를 끝낼 수 없습니다.',
   'That blocks step {0}.': '이대로는 {0}단계를 진행할 수 없습니다.',
   'That command came too early.': '이 명령을 너무 일찍 실행했습니다.',
@@ -185,10 +178,10 @@ export const labSentences = {
   'Now see the question: {0}': '이제 질문을 보세요: {0}',
   'The explanation is about the output of commands that you did not run:':
     '아래 설명은 아직 실행하지 않은 다음 명령의 출력을 다룹니다:',
-  '{0} … (write it yourself, or: kafka-lab lab hint)': '{0} … (직접 작성하세요. 도움: kafka-lab lab hint)',
+  '{0} … (write it yourself, or: {1})': '{0} … (직접 작성하세요. 도움: {1})',
   '… (write this command yourself)': '… (명령을 직접 작성하세요)',
   '… (write these {0} commands yourself)': '… (명령 {0}개를 직접 작성하세요)',
-  'Stuck? kafka-lab lab hint': '도움: kafka-lab lab hint',
+  'Stuck? {0}': '막혔다면: {0}',
   'The text was still waiting for Enter, so this has not run: {0}':
     'Enter를 기다리던 중이어서 이 명령은 실행되지 않았습니다: {0}',
   "The step's next command:": '이 단계의 다음 명령:',

@@ -7,12 +7,10 @@ export const learnSentences = {
     '{0} 파일이 손상되었습니다. 실습을 이어서 하려면: kafka-lab lab start {1}',
   'The lab goes on at step {0}. Its earlier answers and points are lost.':
     '{0}단계부터 이어서 합니다. 지금까지의 답과 점수는 복구하지 못했습니다.',
-  '{0} is damaged. Begin the step again: kafka-lab lab reset':
-    '{0} 파일이 손상되었습니다. 이 단계를 다시 시작하세요: kafka-lab lab reset',
-  '{0} is damaged. Make it again from the step before: kafka-lab lab goto {1}, then kafka-lab lab skip':
-    '{0} 파일이 손상되었습니다. 앞 단계에서 다시 만드세요: kafka-lab lab goto {1}, 이어서 kafka-lab lab skip',
-  '{0} is damaged. Begin the exercise again: kafka-lab practice reset':
-    '{0} 파일이 손상되었습니다. 이 문제를 다시 시작하세요: kafka-lab practice reset',
+  '{0} is damaged. Begin the step again: {1}': '{0} 파일이 손상되었습니다. 이 단계를 다시 시작하세요: {1}',
+  '{0} is damaged. Make it again from the step before: kafka-lab lab goto {1}, then {2}':
+    '{0} 파일이 손상되었습니다. 앞 단계에서 다시 만드세요: kafka-lab lab goto {1}, 이어서 {2}',
+  '{0} is damaged. Begin the exercise again: {1}': '{0} 파일이 손상되었습니다. 이 문제를 다시 시작하세요: {1}',
   '{0} is damaged. Repair it or move it away, then try again':
     '{0} 파일이 손상되었습니다. 파일을 고치거나 다른 곳으로 옮긴 뒤 다시 시도하세요',
   'let kafka-lab do the step': '이 단계를 kafka-lab에 맡기고 넘어가기',
@@ -32,9 +30,9 @@ export const learnSentences = {
   'practice {0}/{1}': '연습 {0}/{1}',
   'exam {0}/{1}': '시험 {0}/{1}',
   'Go on with the course: {0}': '학습 과정 이어서 하기: {0}',
-  'To end this task for good: kafka-lab exam next': '이 문제 끝내기(되돌릴 수 없음): kafka-lab exam next',
+  'To end this task for good: {0}': '이 문제 끝내기(되돌릴 수 없음): {0}',
   'back to your lab: kafka-lab lab start {0}': '하던 실습으로 돌아가기: kafka-lab lab start {0}',
-  'you are back in lab {0}. Show its step: kafka-lab lab': '{0}번 실습으로 돌아왔습니다. 현재 단계 보기: kafka-lab lab',
+  'you are back in lab {0}. Show its step: {1}': '{0}번 실습으로 돌아왔습니다. 현재 단계 보기: {1}',
   'Start your first drill: find the cause of an incident': '첫 훈련 시작: 장애 원인 찾기',
   'You know the cause from the core path. The choices: kafka-lab drill causes':
     '원인은 핵심 과정에서 배운 것 중 하나입니다. 후보 보기: kafka-lab drill causes',

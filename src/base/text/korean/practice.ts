@@ -46,8 +46,8 @@ export const practiceSentences = {
   'None of these exercises works in {0}': '고른 문제 중 {0}에서 풀 수 있는 것이 없습니다',
   '{0} is closed during practice. To leave: kafka-lab practice quit':
     '연습 중에는 {0} 명령을 쓸 수 없습니다. 나가기: kafka-lab practice quit',
-  'During practice, only the tools of Kafka show the cluster. Stuck? kafka-lab practice hint':
-    '연습 중에는 Kafka 도구로만 클러스터를 볼 수 있습니다. 막혔다면: kafka-lab practice hint',
+  'During practice, only the tools of Kafka show the cluster. {0}':
+    '연습 중에는 Kafka 도구로만 클러스터를 볼 수 있습니다. {0}',
 
   'That was not asked for: {0}.': '문제에서 요구하지 않은 변경입니다. {0}.',
   'That is {0}. {1}': '그 값은 {0}입니다. {1}',

@@ -110,4 +110,10 @@ export const screenSentences = {
   'slow as a follower': '팔로워일 때 느림',
   'the heartbeats of {0} do not arrive': '{0}의 하트비트가 도착하지 않음',
   'an open transaction stops consumers with read_committed': '열린 트랜잭션 때문에 read_committed 컨슈머가 멈춤',
+  '{0} && {1}': '{0} && {1}',
+  '{0} > {1}': '{0} > {1}',
+  'Stuck? Type {0}': '막혔다면: {0}',
+  'Still stuck? Type {0}': '아직 막혀 있으면: {0}',
+  'Done? {0}': '다 했으면: {0}',
+  'Done? Type {0}': '다 했으면: {0}',
 } as const;

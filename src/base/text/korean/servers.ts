@@ -36,8 +36,8 @@ export const serverSentences = {
     '모든 노드가 이 컴퓨터에서 실행되므로 투표 노드마다 포트가 달라야 합니다',
   'the quorum expects controller {0} at port {1}, not {2}':
     '쿼럼에 등록된 컨트롤러 {0}의 포트는 {1}입니다. 파일의 포트: {2}',
-  '{0}. kafka-lab has one cluster in a folder. To build a new one: kafka-lab init --force --empty':
-    '{0}. kafka-lab의 클러스터는 폴더마다 하나입니다. 새로 만들기: kafka-lab init --force --empty',
+  '{0}. kafka-lab has one cluster in a folder. To build a new one: {1}':
+    '{0}. kafka-lab의 클러스터는 폴더마다 하나입니다. 새로 만들기: {1}',
   'kafka-lab cannot change the roles of {0}': 'kafka-lab에서는 {0}의 역할을 바꿀 수 없습니다',
   'the quorum is static, so controller.quorum.bootstrap.servers cannot replace controller.quorum.voters':
     '정적 쿼럼에서는 controller.quorum.voters 대신 controller.quorum.bootstrap.servers를 쓸 수 없습니다',
@@ -69,8 +69,8 @@ export const serverSentences = {
   '{0}, because of this: {1}': '{0}. 원인: {1}',
   '{0} had no leader': '{0}에 리더가 없었음',
   '{0} had {1} of the {2} in-sync replicas that it needs': '{0}의 ISR에 레플리카가 {2}개 필요한데 {1}개뿐이었음',
-  "A real cluster has no kafka-lab. In this lab, use Kafka's scripts, the logs and sleep. Stuck? kafka-lab lab hint":
-    '실제 클러스터에는 kafka-lab이 없습니다. 이 실습에서는 Kafka 스크립트, 로그, sleep만 쓰세요. 막혔다면: kafka-lab lab hint',
+  "A real cluster has no kafka-lab. In this lab, use Kafka's scripts, the logs and sleep. {0}":
+    '실제 클러스터에는 kafka-lab이 없습니다. 이 실습에서는 Kafka 스크립트, 로그, sleep만 쓰세요. {0}',
   'This lab has a folder of its own, and sleep must move its clock. First run:':
     '이 실습은 전용 폴더에서 진행하고, sleep이 실습의 시계를 움직여야 합니다. 먼저 실행하세요:',
 } as const;

@@ -7,9 +7,9 @@ export const slipSentences = {
   '{0} Begin with: {1}': '{0} 먼저 실행해 보세요: {1}',
   '{0} Similar: {1}.': '{0} 비슷한 이름: {1}.',
   'After that correction, Kafka says: {0}': '이를 고쳐도 Kafka가 오류를 냅니다: {0}',
-  'The topic exists now, so run kafka-lab undo first.': '토픽이 이미 만들어졌으니 kafka-lab undo로 먼저 되돌리세요.',
-  'kafka-lab undo takes that back, which a real cluster cannot.':
-    '여기서는 kafka-lab undo로 되돌릴 수 있지만 실제 클러스터에는 undo가 없습니다.',
+  'The topic exists now, so run {0} first.': '토픽이 이미 만들어졌으니 {0}로 먼저 되돌리세요.',
+  '{0} takes that back, which a real cluster cannot.':
+    '여기서는 {0}로 되돌릴 수 있지만 실제 클러스터에는 undo가 없습니다.',
   'Kafka has deleted the whole topic {0}.': '{0} 토픽 전체가 삭제되었습니다.',
   'Kafka has deleted {0}.': '삭제된 대상은 {0}입니다.',
   'Kafka has begun to delete {0}.': '삭제가 진행 중인 대상은 {0}입니다.',

@@ -52,7 +52,7 @@ export interface Answer {
   /** The mistakes of a compose file. */
   readonly printAdvice?: ((printer: ExplainPrinter) => void) | undefined;
   /** The command with `--all`, and what it shows. */
-  readonly more: readonly [sentence: Sentence, command: string];
+  readonly more: readonly [sentence: Sentence, command: Phrase];
 }
 
 interface Detail {

@@ -185,10 +185,10 @@ export class ExplainPrinter {
   }
 
   /** Prints commands so that the user can copy them. */
-  printCommands(commands: readonly string[], indent = 2): void {
+  printCommands(commands: readonly Phrase[], indent = 2): void {
     const prefix = ' '.repeat(indent);
     for (const command of commands)
-      for (const [index, line] of this.shown.lines(command, this.columns - indent - 2).entries())
+      for (const [index, line] of this.shown.lines(this.translate(command), this.columns - indent - 2).entries())
         this.printWholeLine(`${prefix}${index === 0 ? this.paint.good('$') : ' '} ${line}`);
     this.printNote(indent);
   }

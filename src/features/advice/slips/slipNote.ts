@@ -1,4 +1,4 @@
-import { english, type Phrase } from '../../../base/text/phrase';
+import { distinctPhrases, fixedCommand, type Phrase } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { ShownCommands } from '../../common/command/hints/shownCommands';
@@ -67,8 +67,10 @@ async function textOf(
   const canUndo = view !== undefined;
   const undoesFirst = hasChanged && !hasFailed && typed.does('create');
   sentences.push(...harm);
-  if (canUndo && undoesFirst && isMisread) sentences.push(['The topic exists now, so run kafka-lab undo first.']);
-  else if (canUndo && harm.length > 0) sentences.push(['kafka-lab undo takes that back, which a real cluster cannot.']);
+  if (canUndo && undoesFirst && isMisread)
+    sentences.push(['The topic exists now, so run {0} first.', fixedCommand`kafka-lab undo`]);
+  else if (canUndo && harm.length > 0)
+    sentences.push(['{0} takes that back, which a real cluster cannot.', fixedCommand`kafka-lab undo`]);
 
   let offer: Offer = {};
   if (refusal !== undefined) {
@@ -88,7 +90,7 @@ async function textOf(
 }
 
 function textsOf(slips: readonly Slip[]): readonly Phrase[] {
-  const texts = [...new Map(slips.map(({ text }) => [english(text), text])).values()];
+  const texts = distinctPhrases(slips.map(({ text }) => text));
   // The last slip may be the one without a correction.
   return texts.length > maxTexts ? [texts[0]!, texts.at(-1)!] : texts;
 }

@@ -1,4 +1,5 @@
 import { object, string } from 'valibot';
+import { fixedCommand } from '../../../base/text/phrase';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { latestLab } from '../../../storage/files/labProgress';
 import { StateFile } from '../../../storage/files/stateFile';
@@ -42,7 +43,10 @@ export function drillActivity(home: string): Activity {
     help: () => help,
     closedViews: {
       view: ['A drill is running. This view is closed until its end.'],
-      explain: ['During a drill, explain knows only words, settings and errors. Stuck? kafka-lab drill hint'],
+      explain: [
+        'During a drill, explain knows only words, settings and errors. {0}',
+        ['Stuck? {0}', fixedCommand`kafka-lab drill hint`],
+      ],
       picture: 'drill',
     },
     recordsMoves: true,

@@ -1,4 +1,5 @@
 import { array, boolean, number, object, string, unknown } from 'valibot';
+import { fixedCommand } from '../../../base/text/phrase';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { StateFile } from '../../../storage/files/stateFile';
 import { runningDrillFile, sittingFile } from '../../../storage/locations/drillFolder';
@@ -40,7 +41,7 @@ function examActivity(home: string, task: Activity): Activity | undefined {
     assessment: () => 'exam',
     // No short word gives up a task, or ends a drill.
     verbs: () => ({ goal: 'exam', ...(!isInDrill && { answer: 'exam answer', next: 'exam next' }) }),
-    wayOn: () => ['To end this task for good: kafka-lab exam next'],
+    wayOn: () => ['To end this task for good: {0}', fixedCommand`kafka-lab exam next`],
     help: () => (isInDrill ? help.slice(0, 1) : help),
     answerCommand: (line) => (isInDrill ? undefined : commandForAnswer('exam answer', line)),
   };

@@ -1,4 +1,5 @@
 import type { Message } from '../../../base/text/phrase';
+import { fixedCommand } from '../../../base/text/phrase';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { currentHost, fileSystem } from '../../../host/host';
 import { basename, join } from '../../../host/paths';
@@ -35,14 +36,15 @@ const isAtEnd = ({ finishedMs, step, steps }: Progress): boolean =>
 /** A skip saves the beginning of the next step again, and a done step stays done. */
 function repairOf(path: string, id: string, reachedSteps: readonly number[]): Message {
   const step = /^step-(\d+)\.db$/.exec(basename(path))?.[1];
-  if (step === undefined) return ['{0} is damaged. Begin the step again: kafka-lab lab reset', path];
+  if (step === undefined) return ['{0} is damaged. Begin the step again: {1}', path, fixedCommand`kafka-lab lab reset`];
   const before = reachedSteps.findLast((each) => each < Number(step));
   return before === undefined
     ? ['{0} is damaged. Repair it, or begin again: kafka-lab lab start {1} --again', path, id]
     : [
-        '{0} is damaged. Make it again from the step before: kafka-lab lab goto {1}, then kafka-lab lab skip',
+        '{0} is damaged. Make it again from the step before: kafka-lab lab goto {1}, then {2}',
         path,
         before,
+        fixedCommand`kafka-lab lab skip`,
       ];
 }
 

@@ -1,4 +1,5 @@
 import type { Message } from '../../../base/text/phrase';
+import { fixedCommand } from '../../../base/text/phrase';
 import type { Activity } from './activity';
 
 /** These commands neither show nor change the cluster, or they belong to the lesson. A later command is closed too. */
@@ -10,7 +11,8 @@ const openCommands: readonly string[] = [
 ];
 
 const closedView: Message = [
-  "A real cluster has no kafka-lab. In this lab, use Kafka's scripts, the logs and sleep. Stuck? kafka-lab lab hint",
+  "A real cluster has no kafka-lab. In this lab, use Kafka's scripts, the logs and sleep. {0}",
+  ['Stuck? {0}', fixedCommand`kafka-lab lab hint`],
 ];
 
 /** What changes in a lab with `operator: true`. */

@@ -1,5 +1,6 @@
 import { array, boolean, number, object, string } from 'valibot';
 import type { Message } from '../../../base/text/phrase';
+import { fixedCommand } from '../../../base/text/phrase';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { StateFile } from '../../../storage/files/stateFile';
 import { practiceFile, practiceLabId } from '../../../storage/locations/practiceFolder';
@@ -50,7 +51,8 @@ const help: readonly HelpRow[] = [
 ];
 
 const closedView: Message = [
-  'During practice, only the tools of Kafka show the cluster. Stuck? kafka-lab practice hint',
+  'During practice, only the tools of Kafka show the cluster. {0}',
+  ['Stuck? {0}', fixedCommand`kafka-lab practice hint`],
 ];
 
 export function roundActivity(home: string): Activity {
@@ -82,7 +84,7 @@ export function roundActivity(home: string): Activity {
     answerCommand: (line) => commandForAnswer('practice answer', line),
     redirect: withPracticeForLab,
     canReset: true,
-    repairOf: (path) => ['{0} is damaged. Begin the exercise again: kafka-lab practice reset', path],
+    repairOf: (path) => ['{0} is damaged. Begin the exercise again: {1}', path, fixedCommand`kafka-lab practice reset`],
     closedViews: { view: closedView, explain: closedView, picture: 'practice' },
     isFromMemory: true,
     refusalOf: (names) =>

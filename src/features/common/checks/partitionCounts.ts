@@ -1,5 +1,5 @@
 import { hasOldEffect } from '../../../base/oldEffects';
-import { english, type Phrase } from '../../../base/text/phrase';
+import { distinctPhrases, type Phrase } from '../../../base/text/phrase';
 import type { Partition, Topic } from '../../../sim/model/cluster';
 import { minInsyncReplicas } from '../../../sim/model/effectiveConfig';
 import { aliveBrokerIds, isSameIncarnation } from '../../../sim/model/liveness';
@@ -104,5 +104,5 @@ export function whyCounted(
   { why }: PartitionCount,
 ): readonly Phrase[] {
   const reasons = partitions.slice(0, maxPartitions).flatMap((partition) => why(view, partition));
-  return [...new Map(reasons.map((reason) => [english(reason), reason])).values()].slice(0, maxReasons);
+  return distinctPhrases(reasons).slice(0, maxReasons);
 }

@@ -5,6 +5,8 @@ import { currentCommand } from '../../../host/process/commandState';
 import type { Streams } from '../../../host/terminal/streams';
 import { activityIn, currentActivity } from '../activity/current';
 import type { CliContext } from './context';
+import { withShortWords } from './hints/promptWords';
+import { isAtPrompt } from './hints/shellOffer';
 
 /**
  * The text of a phrase in the user's language. A phrase that is a plain string is the same in all languages. To
@@ -17,7 +19,11 @@ export function localized(context: CliContext, phrase: Phrase): string {
 export function userTranslator(context: CliContext): Translator {
   const translate = translatorFor(userLanguage(context));
   const { replacedSentences } = context;
-  return replacedSentences ? (phrase) => translate(withSentences(phrase, replacedSentences)) : translate;
+  return (phrase) => {
+    const allowed = replacedSentences ? withSentences(phrase, replacedSentences) : phrase;
+    const mayShorten = typeof allowed === 'object' && isAtPrompt() && context.streams.isTerminal(1);
+    return translate(mayShorten ? withShortWords(allowed) : allowed);
+  };
 }
 
 /** The language of --lang, or else of the activity, of `shell --lang`, or of the locale. */
@@ -43,7 +49,7 @@ export function terminalTranslator(streams: Streams): Translator {
     const { chosenLanguage, environment } = currentCommand();
     const language =
       chosenLanguage ?? unlessFailed(() => currentActivity().language()) ?? environment.KAFKA_LAB_PROMPT_LANG;
-    return translatorFor(language ?? streams.language)(phrase);
+    return translatorFor(language ?? streams.language)(typeof phrase === 'number' ? phrase : withShortWords(phrase));
   };
 }
 

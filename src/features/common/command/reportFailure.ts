@@ -29,7 +29,7 @@ export function reportFailure(error: unknown, streams: Streams, translate: Trans
   }
   const isDebugging = currentCommand().environment.KAFKA_LAB_DEBUG !== undefined;
   for (const line of failureText(error, openSessions(), isDebugging, phraseInLesson))
-    printOwnMessage(streams, isTerminal(2) ? withLabAdvice(translate(line)) : translate(line));
+    printOwnMessage(streams, translate(isTerminal(2) ? withLabAdvice(line) : line));
   return 1;
 }
 

@@ -1,3 +1,4 @@
+import { fixedCommand } from '../../../base/text/phrase';
 import { ClusterFileError } from '../../../host/files/fileErrors';
 import { baseHome, clusterHome } from '../../../storage/locations/clusterPaths';
 import { hasSitting } from '../../../storage/locations/drillFolder';
@@ -23,8 +24,9 @@ const exceptions: readonly string[] = ['lab list', 'lab hand-in', 'lab quit'];
 export function refuseIfClosedByExam(names: readonly string[]): void {
   if (!isClosedByExam(names)) return;
   throw new CliRefusal([
-    "{0} is closed during an exam's questions. Go on with: kafka-lab exam. To end it: kafka-lab exam hand-in",
+    "{0} is closed during an exam's questions. Go on with: {1}. To end it: kafka-lab exam hand-in",
     ['kafka-lab', ...names].join(' '),
+    fixedCommand`kafka-lab exam`,
   ]);
 }
 

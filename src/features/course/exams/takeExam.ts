@@ -1,5 +1,6 @@
 import { printEnvelope } from '../../../base/text/envelope';
 import { translatorFor } from '../../../base/text/language';
+import { fixedCommand } from '../../../base/text/phrase';
 import { setActiveLab } from '../../../storage/locations/clusterPaths';
 import { hasSitting, isDrillRunning } from '../../../storage/locations/drillFolder';
 import { type CliContext, CliRefusal } from '../../common/command/context';
@@ -40,7 +41,10 @@ export function startExam(context: CliContext, name: string, options: StartOptio
   const { home } = context;
   const exam = readExam(context.packageFolder, name);
   if (!options.again && hasSitting(home) && !loadSitting(home).isHandedIn)
-    throw new CliRefusal(['An exam is not handed in yet. Go on with: kafka-lab exam. To discard it, add --again']);
+    throw new CliRefusal([
+      'An exam is not handed in yet. Go on with: {0}. To discard it, add --again',
+      fixedCommand`kafka-lab exam`,
+    ]);
   const language = options.lang ?? userLanguage(context);
   if (isDrillRunning()) {
     if (RunningDrill.load(context).record.exam === undefined) throw otherDrillRuns();
@@ -105,8 +109,12 @@ export async function showTask(context: CliContext, { format }: FormatOption): P
   printer.lines('');
   printer.markdown(task.choices.map(({ text }, index) => `${index + 1}. ${text}`).join('\n'));
   printer.lines('');
-  if (task.answer === undefined) return printer.lines(['Answer: kafka-lab exam answer NUMBER']);
-  return printer.lines(['Your answer is {0}. You can change it until: kafka-lab exam next', task.answer]);
+  if (task.answer === undefined) return printer.lines(['Answer: {0} NUMBER', fixedCommand`kafka-lab exam answer`]);
+  return printer.lines([
+    'Your answer is {0}. You can change it until: {1}',
+    task.answer,
+    fixedCommand`kafka-lab exam next`,
+  ]);
 }
 
 function printJson(context: CliContext, { exam, tasks, current }: Sitting, drill?: RunningDrill): void {
@@ -130,7 +138,10 @@ export function answerQuestion(context: CliContext, number: string, { format }: 
   saveSitting(context.home, { ...sitting, isHandedIn: false });
   const translate = forLearner(context, translatorFor(sitting.language));
   if (format === 'json') printJson(context, sitting);
-  else context.out(translate(['Your answer is {0}. You can change it until: kafka-lab exam next', task.answer]));
+  else
+    context.out(
+      translate(['Your answer is {0}. You can change it until: {1}', task.answer, fixedCommand`kafka-lab exam next`]),
+    );
 }
 
 /** `kafka-lab exam next`: ends the current task for good, and shows the next one. */
@@ -140,7 +151,10 @@ export function nextTask(context: CliContext, options: NextOptions): Promise<voi
   if (!task) return showTask(context, options);
   const record = drillOf(context, sitting)?.record;
   if (task.kind === 'question' && task.answer === undefined && !options.skip)
-    throw new CliRefusal(['Answer first: kafka-lab exam answer NUMBER. To go on without an answer, add --skip']);
+    throw new CliRefusal([
+      'Answer first: {0} NUMBER. To go on without an answer, add --skip',
+      fixedCommand`kafka-lab exam answer`,
+    ]);
   if (task.kind === 'drill' && !record?.state.diagnoses.length && !options.skip)
     throw new CliRefusal([
       'Name the cause first: kafka-lab drill diagnose CAUSE:WHERE. To go on without it, add --skip',

@@ -1,5 +1,6 @@
 import { wrapLine } from '../../../base/text/columns';
 import type { Message } from '../../../base/text/phrase';
+import { fixedCommand } from '../../../base/text/phrase';
 import { activeLab } from '../../../storage/locations/clusterPaths';
 import { isDrillRunning } from '../../../storage/locations/drillFolder';
 import { isPractising } from '../../../storage/locations/practiceFolder';
@@ -26,15 +27,20 @@ export function printWaitingWork(context: CliContext): void {
 }
 
 function waitingWork(context: CliContext): readonly Message[] {
-  if (isQuestionOpen()) return [['A question of your exam is waiting. Show it: kafka-lab exam']];
-  if (isDrillRunning()) return [['A drill is running. Show its alert: kafka-lab drill']];
+  if (isQuestionOpen()) return [['A question of your exam is waiting. Show it: {0}', fixedCommand`kafka-lab exam`]];
+  if (isDrillRunning()) return [['A drill is running. Show its alert: {0}', fixedCommand`kafka-lab drill`]];
   const practice = waitingPractice(context);
   if (isPractising()) return practice;
   const id = activeLab(context.home);
   const attempt = id === undefined ? undefined : LabAttempt.find(context, context.home, id);
   if (!attempt || attempt.isFinished)
     return [placeOnCorePath(context), ...practice].filter((line) => line !== undefined);
-  const step: Message = ['Step {0} is waiting: "{1}". Show it: kafka-lab lab', attempt.step.number, attempt.step.title];
+  const step: Message = [
+    'Step {0} is waiting: "{1}". Show it: {2}',
+    attempt.step.number,
+    attempt.step.title,
+    fixedCommand`kafka-lab lab`,
+  ];
   return practice.length > 0
     ? [step, ...practice]
     : [['You are in the lab "{0}".', attempt.lab.frontMatter.title], step];

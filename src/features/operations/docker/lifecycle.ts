@@ -1,4 +1,4 @@
-import { type Message, offering } from '../../../base/text/phrase';
+import { fixedCommand, type Message, offering } from '../../../base/text/phrase';
 import { runWaiting } from '../../../base/waiting';
 import { type Container, containersOf, isUp, projectOf } from '../../../sim/model/containers';
 import {
@@ -125,7 +125,7 @@ export function printTakenIds({ context, project }: DockerCall, session: Operate
     const text: Message = [
       '{0} {1}',
       ['kafka-lab: {0} has taken the id {1} with an empty disk.', successor.name, String(nodeId)],
-      ['Unlike in Docker, the data of {0} is gone. To go back: kafka-lab undo', name],
+      ['Unlike in Docker, the data of {0} is gone. To go back: {1}', name, fixedCommand`kafka-lab undo`],
     ];
     context.err(localized(context, text));
   }

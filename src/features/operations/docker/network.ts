@@ -3,7 +3,7 @@ import { isZooKeeper } from '../../../sim/cluster/containers/storedProject';
 import { type Container, networksOf } from '../../../sim/model/containers';
 import { connectContainer, disconnectContainer, isCutOff } from '../../../sim/operations/containers';
 import { CliRefusal } from '../../common/command/context';
-import { suggested } from '../../common/command/hints/suggestedCommand';
+import { suggestedLine } from '../../common/command/hints/suggestedCommand';
 import { type DockerCall, requireSimulated } from './call';
 import { daemonError } from './lifecycle';
 import { notSimulated } from './refusals';
@@ -53,7 +53,11 @@ export function changeConnection(call: DockerCall): number {
   if (isMember && !isOneCut(call, container))
     throw notSimulated(
       `${title} ${network} ${name}`,
-      suggested`kafka-lab fault ${isConnect ? ['clear'] : ['cut', container.nodeId ?? 'ID', 'PEER']}`,
+      suggestedLine([
+        'kafka-lab',
+        'fault',
+        ...(isConnect ? ['clear'] : ['cut', String(container.nodeId ?? 'ID'), 'PEER']),
+      ]),
     );
   context.open().change(cause, (turn) => {
     const isConnected = isMember && !isCutOff(turn, container);

@@ -1,7 +1,7 @@
 import { type Message, offeredCommand } from '../../../base/text/phrase';
 import { isNodeId } from '../../../sim/model/nodeIds';
 import { mayShow } from '../../common/activity/mayShow';
-import { suggestedCommand } from '../../common/command/hints/suggestedCommand';
+import { usersShell } from '../../common/command/hints/suggestedCommand';
 
 const groupsThatChangeNodes = ['broker', 'controller', 'fault'];
 const recoveringVerbs = ['start', 'resume', 'clear'];
@@ -28,5 +28,5 @@ export function refusedIdsHint(
     .filter((word) => !list.includes(word) || unusedIds.delete(Number(word)))
     .flatMap((word) => (word === '--all' ? acceptedIds.map(String) : word));
   const change = recoveringVerbs.includes(verb) ? 'recovery' : 'outage';
-  return ['nothing was done. Without the refused ids: {0}', offeredCommand(change, words, suggestedCommand)];
+  return ['nothing was done. Without the refused ids: {0}', offeredCommand(change, words, usersShell())];
 }

@@ -36,8 +36,7 @@ export function noteFailedStart(script: ScriptContext, file: string, reason: Phr
 /** Reports something that Kafka would do, but kafka-lab cannot simulate. Returns the exit code. */
 export function refuse({ cli }: ScriptContext, reason: Message): number {
   noteCannotRun(reason);
-  const message = `kafka-lab: ${localized(cli, reason)}`;
-  cli.err(cli.streams.isTerminal(2) ? withLabAdvice(message) : message);
+  cli.err(`kafka-lab: ${localized(cli, cli.streams.isTerminal(2) ? withLabAdvice(reason) : reason)}`);
   return 1;
 }
 

@@ -207,7 +207,10 @@ function printFirstTopic(context: CliContext, path: string, brokerCount: number)
   const topic = ['--topic', 'orders', '--replication-factor', count];
   const line = suggested`kafka-topics --bootstrap-server ${server} --create ${topic}`;
   printWrapped(context, ['Create a first topic:']);
-  for (const row of new ShownCommands().lines(line, (context.columns ?? Number.POSITIVE_INFINITY) - 2))
+  for (const row of new ShownCommands().lines(
+    localized(context, line),
+    (context.columns ?? Number.POSITIVE_INFINITY) - 2,
+  ))
     printCode(context, `  ${row}`);
 }
 

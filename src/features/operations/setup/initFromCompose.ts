@@ -88,7 +88,7 @@ export async function initFromCompose(
   printHintLine(context.streams, localized(context, ['Outside of kafka-lab shell, docker is still the real Docker.']));
 }
 
-function withoutProfileAndForce(argv: readonly string[]): string {
+function withoutProfileAndForce(argv: readonly string[]): Phrase {
   const words = argv.filter((word, at) => !/^--(?:force|profile)(?:=|$)/.test(word) && argv[at - 1] !== '--profile');
   return suggestedCommand(['kafka-lab', ...words]);
 }

@@ -1,3 +1,4 @@
+import type { Phrase } from '../../../base/text/phrase';
 import { withWriteErrors } from '../../../host/files/fileErrors';
 import { unlessMissing } from '../../../host/files/unlessMissing';
 import { fileSystem } from '../../../host/host';
@@ -64,6 +65,6 @@ export function importCluster(
  * The same command with --force. An error message suggests it if the target exists. Returns undefined if the user gave
  * --force. A function that gets undefined as its hint replaces the target.
  */
-export function forceHint(command: readonly string[], file: string, { force }: ForceOption): string | undefined {
+export function forceHint(command: readonly string[], file: string, { force }: ForceOption): Phrase | undefined {
   return force ? undefined : suggestedCommand(['kafka-lab', ...command, file, '--force']);
 }

@@ -1,7 +1,6 @@
 import { logFacts } from '../../../base/profiles/logFacts';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { basename } from '../../../host/paths';
-import { effectiveMinIsr } from '../../../sim/log/replication';
 import { findingText, isRefusal, placeOf } from '../../../sim/model/composeFile';
 import { ContainerNetwork } from '../../../sim/model/containerNetwork';
 import type { Container, Project } from '../../../sim/model/containers';
@@ -17,6 +16,7 @@ import {
   impossibleTopicText,
   internalTopics,
 } from '../../common/findings/internalTopics';
+import { hasFewReplicas } from '../../common/obstacles/blockedWrites';
 import { type Audience, addressEdits, addressMistakes, signsOfHostClients } from './addressMistakes';
 import { clientProblem, clientsOf, isServed, workingServers } from './clientRepair';
 import { coordinatorChanges } from './coordinatorRepair';
@@ -219,25 +219,25 @@ function replicationAdvice(view: ClusterView, brokers: readonly KafkaContainer[]
   }
   const creation = (broker: KafkaContainer, topic: string) =>
     creationSettings(view, topic, (name) => valueOf(broker, name));
-  let hasFewReplicas = false;
+  let lacksOffsetReplicas = false;
   for (const topic of internalTopics) {
     const broker = brokers.find((each) => fewReplicasText(creation(each, topic)));
     const partitions = view.topic(topic) && view.partitions(view.topic(topic)!);
-    if (!broker || partitions?.every((each) => each.replicas.length >= effectiveMinIsr(view, each))) continue;
+    if (!broker || partitions?.every((each) => !hasFewReplicas(view, each))) continue;
     const { setting, minIsrSetting } = creation(broker, topic);
     const { line } = broker.program.origins[minIsrSetting] ?? broker.program.origins[setting] ?? broker;
     const fact = fewReplicasText(creation(broker, topic))!;
     const text: Phrase = partitions
       ? ['{0} The topic exists, and keeps its replicas: {1}', fact, suggested`kafka-lab explain ${topic}-0`]
       : fact;
-    hasFewReplicas ||= topic === offsetsTopic;
+    lacksOffsetReplicas ||= topic === offsetsTopic;
     const remark = { ...ownerOf(broker), setting, line, text };
     if (topic === offsetsTopic) mistakes.push({ kind: 'replication', ...remark });
     else notes.push({ kind: 'min-isr', ...remark });
   }
   const changes = brokers.map((broker): ContainerChange => {
     const settings = lowered.filter((name) => valueOf(broker, name) > count).map((name) => [name, String(count)]);
-    const needsFit = hasFewReplicas || lowered.includes(replicaSettings[0][0]);
+    const needsFit = lacksOffsetReplicas || lowered.includes(replicaSettings[0][0]);
     const fitting = needsFit && fittingSettings(creation(broker, offsetsTopic), count);
     return [broker, withSettings(broker, { ...Object.fromEntries(settings), ...fitting })];
   });

@@ -1,4 +1,4 @@
-import { countPhrase, type Phrase } from '../../../base/text/phrase';
+import { countPhrase, fixedCommand, type Phrase } from '../../../base/text/phrase';
 import { addedLosses } from '../../../sim/model/lossesByEpoch';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { placeOf, totalOf } from '../../common/command/cluster/lossCounts';
@@ -26,7 +26,7 @@ export function lossFindings(view: StoredCluster, before: LossState, after: Loss
         ? ['1 acknowledged record of {0} is lost.', placeOf(lost)]
         : ['{1} acknowledged records of {0} are lost.', placeOf(lost), count],
       // A snapshot brings the commands that were before it, and one of those has caused the loss.
-      isContinued && after.lastCommandKey !== '' ? ['Take it back: kafka-lab undo'] : undefined,
+      isContinued && after.lastCommandKey !== '' ? ['Take it back: {0}', fixedCommand`kafka-lab undo`] : undefined,
     );
     return [{ text, tone: 'bad' }];
   }

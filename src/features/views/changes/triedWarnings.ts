@@ -1,4 +1,4 @@
-import { english, offersIn, type Phrase } from '../../../base/text/phrase';
+import { offersIn, type Phrase, phraseKey } from '../../../base/text/phrase';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { CliContext } from '../../common/command/context';
 import { type Doubt, doubtAbout, triedWarning } from '../../common/command/hints/lossWarning';
@@ -14,7 +14,7 @@ export async function withTriedWarnings<Report>(
   context: CliContext,
   write: (warningFor: WarningFinder) => Report,
 ): Promise<Report> {
-  const keyOf = (texts: readonly Phrase[]): string => offersIn(texts).map(english).join();
+  const keyOf = (texts: readonly Phrase[]): string => offersIn(texts).map(phraseKey).join();
   const doubts = new Map<string, Doubt>();
   const plain = write((view, texts) => {
     const doubt = doubtAbout(view, context.path, texts);

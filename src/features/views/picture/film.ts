@@ -1,4 +1,4 @@
-import { english, type Translator } from '../../../base/text/phrase';
+import type { Translator } from '../../../base/text/phrase';
 import { type MetadataEntry, MetadataLogReader } from '../../../sim/cluster/kraft/readMetadataLog';
 import type { PartitionCounts } from '../../../sim/metrics/partitionCounts';
 import { isLagCause } from '../../../sim/model/causes';
@@ -9,7 +9,7 @@ import type { NodeProcessRecord, RecordCause } from '../../../sim/model/records'
 import type { PastCluster, StoredCluster } from '../../../sim/model/storedCluster';
 import { isInternalTopic, offsetsTopic, transactionsTopic } from '../../../sim/model/topicNames';
 import type { LogTail, TailLine } from '../../../sim/nodeLogs/logTail';
-import { causePhrase, causeText } from '../../../sim/story/causeText';
+import { causePhrase } from '../../../sim/story/causeText';
 import type { TopicPartitions } from '../../common/findings/partitions';
 import { TopicCache } from '../../common/findings/topicCache';
 import { type EventOverview, eventOverview, isProblem } from '../status/events';
@@ -217,7 +217,7 @@ export class Film {
   private whyOf(cause: RecordCause, beats: readonly Beat[]): string {
     const followerIds = [...new Set(beats.flat().flatMap(({ kind, broker }) => (kind === 'leave' ? broker : [])))];
     const whole = isLagCause(cause) && followerIds.length > 1 ? { ...cause, followerIds } : cause;
-    return this.translate === english ? causeText(whole) : this.translate(causePhrase(whole));
+    return this.translate(causePhrase(whole));
   }
 
   private headlineOf(events: readonly EventOverview[]): string {

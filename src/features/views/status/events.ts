@@ -5,7 +5,7 @@ import { timeText } from '../../../base/text/timeText';
 import type { ClusterEvent, EventGroup } from '../../../sim/model/event';
 import { isPartOfCopying } from '../../../sim/model/knowledge';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
-import { causePhrase, causeText } from '../../../sim/story/causeText';
+import { causePhrase } from '../../../sim/story/causeText';
 import type { Canvas } from '../../common/command/printing/canvas';
 import { CauseHeadings, type HeadingStyle } from './causeHeadings';
 
@@ -18,7 +18,7 @@ export interface EventOverview extends ClusterEvent {
 
 export function eventOverview({ first, count }: EventGroup, translate: Translator = english): EventOverview {
   const { offset, timeMs, cause, kind, node, subject, what, isr } = first;
-  const why = translate === english ? causeText(cause) : translate(causePhrase(cause));
+  const why = translate(causePhrase(cause));
   return { offset, timeMs, cause, kind, node, subject, what, isr, count, why };
 }
 

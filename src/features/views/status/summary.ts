@@ -13,6 +13,7 @@ import { reassignmentTexts } from '../../common/findings/reassignments';
 import { staleLeaderTexts } from '../../common/findings/staleLeaders';
 import { mistakeTexts, remarkTexts, repairLines } from '../../otherClusters/composeAdvice/adviceText';
 import { emptyingText } from '../../otherClusters/composeAdvice/editedContainers';
+import { answersOf } from '../description/effect';
 import type { ForecastLine } from '../description/forecastText';
 import { forecastLines, forecastTitle } from '../description/forecastText';
 import type { Description } from '../description/headline';
@@ -80,8 +81,7 @@ export function headerTexts(
   const impossibleTopics = notableImpossibleTopics(overview).filter(
     (topic) => !remarks.some(({ kind, setting }) => kind === 'replication' && setting === topic.setting),
   );
-  // The line about Kafka's own topics has counted those that cannot commit.
-  const traps = overview.internalTopicTraps?.filter(({ kind }) => kind === 'grown' || internal.length === 0) ?? [];
+  const traps = overview.internalTopicTraps ?? [];
   const manualClock = 'Clock: {0}, stands still (kafka-lab clock advance 10s)';
   const presentClock: Phrase = [clockMode === 'live' ? 'Clock: {0}, live' : manualClock, timeText(nowMs)];
   const clock: Phrase = isPast ? ['Clock: {0}, as it was then', timeText(nowMs)] : presentClock;
@@ -93,7 +93,12 @@ export function headerTexts(
   ];
   const isAssumed = copy && (copy.facts.quorum !== 'read' || copy.facts.activeController !== 'read');
   const controller = controllerText(overview, { paint, translate });
-  const [ofInternalTopics, lostInternally] = [internalLine(internal), overview.internal.lostRecords];
+  const lostInternally = overview.internal.lostRecords;
+  // Such a trap says more about the same partitions.
+  const isTrap =
+    traps.some(({ kind }) => kind === 'cannot-commit') &&
+    answersOf[internal[0]?.effect ?? 'healthy'].acksAll === 'refused';
+  const ofInternalTopics = isTrap ? undefined : internalLine(internal);
   const isControllerWell =
     overview.controller.available && overview.controllers.every(({ process }) => process === 'running');
   return [

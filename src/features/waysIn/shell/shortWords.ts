@@ -20,7 +20,7 @@ export async function withLongCommands(context: CliContext, line: string): Promi
   const refusal = (word: string) => {
     const others = shortWords.filter((each) => commands.has(each)).join(', ');
     const sentences = [['"{0}" does not apply here. These do: {1}', word, others] as const, activity.wayOn?.()];
-    const lines = sentences.flatMap((sentence) => (sentence ? withShortWords(localized(context, sentence)) : []));
+    const lines = sentences.flatMap((sentence) => (sentence ? localized(context, withShortWords(sentence)) : []));
     // `false` also takes the word's arguments.
     return `${shellText(['printf', '%s\\n', ...lines])} && false`;
   };

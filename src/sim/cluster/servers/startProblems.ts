@@ -2,8 +2,8 @@ import { logFacts } from '../../../base/profiles/logFacts';
 import type { Profile } from '../../../base/profiles/profile';
 import { defaultProfileId, modeNames, profiles } from '../../../base/profiles/profiles';
 import { settingIn } from '../../../base/profiles/settingValues';
-import { type Message, nodePhrase, offering, verbatim } from '../../../base/text/phrase';
-import { shellLine } from '../../../base/text/shell';
+import type { Command } from '../../../base/text/phrase';
+import { fixedCommand, type Message, nodePhrase, offering, verbatim } from '../../../base/text/phrase';
 import type { ClusterNode } from '../../model/cluster';
 import { projectOf } from '../../model/containers';
 import { controllerListener, listenersIn } from '../../model/listeners';
@@ -82,7 +82,7 @@ function modeProblem(view: ClusterView, node: NodeDescription): Refusal | undefi
 /** The error for a file of a mode that the cluster does not have. */
 export function otherModeMessage(mode: Profile['mode']): Message {
   const suggested = [...Object.values(profiles), profiles[defaultProfileId]].findLast((each) => each.mode === mode)!;
-  const command = shellLine`kafka-lab init --force --empty --profile ${suggested.id}`;
+  const command: Command = [...fixedCommand`kafka-lab init --force --empty --profile`, suggested.id];
   return ['the file is for {0}, and this cluster is not. For a new cluster: {1}', modeNames[mode], command];
 }
 
@@ -216,7 +216,11 @@ function quorumProblem(view: ClusterView, node: NodeDescription): Refusal | unde
     listedVoters(node.properties).length > 0 ? 'controller.quorum.voters' : 'controller.quorum.bootstrap.servers';
   const addresses = node.properties[name] ?? '';
   const otherCluster = (reason: Message) =>
-    refused(['{0}. kafka-lab has one cluster in a folder. To build a new one: kafka-lab init --force --empty', reason]);
+    refused([
+      '{0}. kafka-lab has one cluster in a folder. To build a new one: {1}',
+      reason,
+      fixedCommand`kafka-lab init --force --empty`,
+    ]);
   if (!portsIn(addresses).some((port) => controllers.some((each) => controllerPort(each) === port)))
     return otherCluster(['{0}={1} points to another cluster', name, addresses]);
   if (existing && isController(existing) && isController(node) && !hasProcess(existing)) {

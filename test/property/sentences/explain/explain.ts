@@ -2,7 +2,7 @@ import type { Court, Output, Scene, Statement } from '../judge';
 import { status } from '../status/status';
 import { exempt, pointers, titles } from './exempt';
 import { fixJudges } from './fixes';
-import { forecastJudges } from './forecasts';
+import { forecastJudges, rareJudges } from './forecasts';
 import { linkJudges, noteJudges } from './notes';
 import { obstacleJudges } from './obstacles';
 import { overviewJudges } from './overviews';
@@ -21,7 +21,7 @@ export const explain: Output = {
     ...['partition', 'diagnosis', 'repairs'].map((name) => `${folder}/${name}/`),
   ],
   faultsOf,
-  borrowed: { ...status.judges, ...status.borrowed },
+  borrowed: { ...status.judges, ...status.borrowed, ...rareJudges },
   exempt,
   judges: {
     ...{ ...linkJudges, ...noteJudges, ...symptomJudges, ...partitionPageJudges },
@@ -83,7 +83,9 @@ const pages = ['', 'a-0', 'b', 'b-0', 'a'];
 async function faultsOf(court: Court, scene: Scene): Promise<string[]> {
   const { now, command, typed } = scene;
   const about = /^kafka-lab explain ?(.*)/.exec(command)?.[1] ?? pages[typed.length % pages.length]!;
-  const events = (await now.data('events --all')).map(({ subject, what }) => `${subject}: ${what}`);
+  const events = (await now.data('events --all')).map(
+    ({ subject, what }) => `${subject}: ${what.replace('frozen', 'paused')}`,
+  );
   if (about.startsWith('--line')) {
     // The title and the general text come from fixtures/explain.
     const page = (await now.shown(command))

@@ -1,6 +1,6 @@
 // The forecasts and fixes. Their trials are slow, so other searches run them on the data of these sentences.
 
-import { type Judges, judgedBy } from '../judge';
+import { type Judges, judgedBy, partOfValue } from '../judge';
 import { number, otherSentence, partitionName, textLike, time } from '../values';
 
 const endsSymptom = judgedBy('a repair ends its symptom');
@@ -16,7 +16,6 @@ export const forecastJudges: Judges = {
     'a symptom ends or lasts as predicted',
     time,
   ),
-  'broker {0} leads {1}.': judgedBy('the next leader comes', number, partitionName),
   'the problem ends.': endsOnTime,
   'It does not end by itself.': endsOnTime,
   'the preferred leader leads again.': returnsLeaders,
@@ -46,4 +45,10 @@ export const forecastJudges: Judges = {
   'Afterwards: {0}.': hasOutcome,
   'Afterwards: {0} partitions recovered, and none with a problem.': hasOutcome,
   'Faults that remain: {0}.': hasOutcome,
+};
+
+/** The fixed plays do not reach these. The scenarios of `explain` have them. */
+export const rareJudges: Judges = {
+  'broker {0} leads {1}.': judgedBy('the next leader comes', number, partitionName),
+  'only an unclean election is possible': partOfValue,
 };

@@ -58,9 +58,7 @@ export const obstacleJudges: Judges = {
   'the disk of broker {0} is empty': judge([number], async (hearing, id) => {
     const events = await hearing.now.data('events --all');
     const log = partitionOf(hearing).logs.find(({ broker }) => broker === id);
-    return (
-      !log?.endOffset && events.some(({ subject, what }) => subject === `broker ${id}` && /is gone$/.test(what))
-    );
+    return !log?.endOffset && events.some(({ subject, what }) => subject === `broker ${id}` && /is gone$/.test(what));
   }),
   '{0} has a full disk': judge([nodes], ({ now }, { ids }) => hasFaultOn(now, 'full-disk', ids)),
   '{0} is cut off from {1}': hasLinkFault('cut'),
@@ -127,7 +125,6 @@ export const obstacleJudges: Judges = {
   ),
   'there is no other replica that could take over': judge([], (hearing) => partitionOf(hearing).replicas.length === 1),
   'the periodic check for unclean elections is not due yet': partOfValue,
-  'only an unclean election is possible': partOfValue,
   'unclean elections are off': partOfValue,
   '{0} runs, but is not in sync, and {1}': runsOutOfSync,
   '{0} run, but are not in sync, and {1}': runsOutOfSync,

@@ -72,8 +72,5 @@ export const overviewJudges: Judges = {
       return (await stopped.write(name!)) !== 'confirmed' && [id, null].includes(stopped.partition(name!).listedLeader);
     },
   ),
-  'Take it back: kafka-lab undo': judge(
-    [],
-    async ({ now }) => (await now.after('kafka-lab undo')).result.exitCode === 0,
-  ),
+  'Take it back: {0}': judge([], async ({ now }) => (await now.after('kafka-lab undo')).result.exitCode === 0),
 };

@@ -13,10 +13,6 @@ async function lostIn(now: Moment, partitions: readonly Partition[]): Promise<nu
 const rowOf = ({ now, subject }: Hearing) => now.partition(subject);
 
 export const partitionJudges: Judges = {
-  "Kafka's own topics have lost {0}.": judge(
-    [counted('record')],
-    async ({ now }, count) => (await lostIn(now, now.allPartitions.filter(isInternal))) === count,
-  ),
   'Create a topic with:': judge([], ({ now }) => now.partitions.length === 0),
   'Start one with: kafka-server-start FILE': judge([], ({ now }) => now.brokers.length === 0),
 
@@ -46,4 +42,12 @@ export const partitionJudges: Judges = {
     const { listedLeader, replicas } = rowOf(hearing);
     return listedLeader === leader && replicas[0] === preferred && leader !== preferred;
   }),
+};
+
+/** No fixed play loses a record of Kafka's own topics. */
+export const rarePartitionJudges: Judges = {
+  "Kafka's own topics have lost {0}.": judge(
+    [counted('record')],
+    async ({ now }, count) => (await lostIn(now, now.allPartitions.filter(isInternal))) === count,
+  ),
 };

@@ -21,7 +21,7 @@ import { groupJudges } from './groups';
 import { internalTopicJudges } from './internalTopics';
 import { headlineIn, largeScreenOf, wrongRowsIn } from './largeCluster';
 import { nodeJudges } from './nodes';
-import { partitionJudges } from './partitions';
+import { partitionJudges, rarePartitionJudges } from './partitions';
 
 const clockIs = (...modes: string[]) =>
   judge([time], ({ now }, ms) => ms === now.nowMs && modes.includes(now.stored.clockMode));
@@ -42,7 +42,7 @@ export const status: Output = {
     'sim/story/zooKeeperFailure.ts',
   ],
   faultsOf,
-  borrowed: { ...descriptionJudges },
+  borrowed: { ...descriptionJudges, ...rarePartitionJudges },
   exempt: {
     'it is a title, a label or a pointer': [
       ...['The cluster sees it', 'Log end', 'High watermark', 'In sync', "(+N) counts Kafka's own topics"],

@@ -1,5 +1,5 @@
 import { printEnvelope } from '../../../../base/text/envelope';
-import { english, type Phrase, verbatim } from '../../../../base/text/phrase';
+import { english, fixedCommand, type Phrase, verbatim } from '../../../../base/text/phrase';
 import { shellText } from '../../../../base/text/shell';
 import type { LastCommand } from '../../../../sim/model/history';
 import { isPartOfCopying } from '../../../../sim/model/knowledge';
@@ -89,7 +89,7 @@ export async function explainCluster(context: CliContext, { format, lang, all }:
     if (!last || isShort) return;
     printHistory(printer, last);
     // The last command may have nothing to do with a problem.
-    if (last.canBeUndone && !hasProblems) printer.printText(['Take it back: kafka-lab undo']);
+    if (last.canBeUndone && !hasProblems) printer.printText(['Take it back: {0}', fixedCommand`kafka-lab undo`]);
   });
 }
 

@@ -84,7 +84,7 @@ function matchesDefaults(view: StoredCluster, partitions: number, replicas: numb
 export function existingTopic(
   view: StoredCluster,
   name: string,
-): { readonly sentences: readonly Phrase[]; readonly command: string } | undefined {
+): { readonly sentences: readonly Phrase[]; readonly command: Phrase } | undefined {
   const topic = view.topic(name);
   if (!topic) return undefined;
   const count = countPhrase(view.partitionCount(topic), 'partition');

@@ -1,4 +1,4 @@
-import { countPhrase, type Phrase } from '../../../../base/text/phrase';
+import { countPhrase, joinPhrases, type Phrase } from '../../../../base/text/phrase';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../sim/model/topicNames';
 import { explainCommand, suggested } from '../../../common/command/hints/suggestedCommand';
@@ -71,17 +71,17 @@ export function printTopic(
     notes,
     losses: lossNotes(view, partitions),
     displaced: answer.displacedLeaders,
-    more: ['Settings, replicas and other fixes: {0}', `${explainCommand(topic)} --all`],
+    more: ['Settings, replicas and other fixes: {0}', explainCommand(topic, '--all')],
   };
   printAnswer(printer, view, page, isWhole);
   if (!isWhole) return;
   printSettings(printer, answer);
   printLayout(printer, answer);
   printer.beginBlock();
-  const commands = [explainCommand(answer.problems[0]?.partition ?? `${topic}-0`)];
+  const commands: Phrase[] = [explainCommand(answer.problems[0]?.partition ?? `${topic}-0`)];
   if (!isInternalTopic(topic))
     commands.push(suggested`kafka-lab ledger ${topic}`, suggested`kafka-lab tolerance ${topic}`);
-  printer.printText(['More: {0}', commands.join(', ')]);
+  printer.printText(['More: {0}', joinPhrases(commands, '{0}, {1}')!]);
 }
 
 function sizeText({ topic, partitionCount, replicationFactors }: TopicAnswer): Phrase {

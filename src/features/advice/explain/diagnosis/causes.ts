@@ -1,4 +1,4 @@
-import { english, type Phrase, type Translator } from '../../../../base/text/phrase';
+import type { Phrase, Translator } from '../../../../base/text/phrase';
 import { noLeader, type Partition } from '../../../../sim/model/cluster';
 import type { ClusterEvent, EventKind } from '../../../../sim/model/event';
 import { isPartOfCopying, knowledgeOf } from '../../../../sim/model/knowledge';
@@ -29,8 +29,8 @@ export interface Causes {
   readonly lastIsr: readonly number[];
 }
 
-/** Finds the events that explain a partition's leader and ISR. */
-export function causesOf(view: StoredCluster, partition: Partition, translate: Translator): Causes {
+/** Finds the events that explain a partition's leader and ISR. @param translate without it, they get no texts */
+export function causesOf(view: StoredCluster, partition: Partition, translate: Translator = () => ''): Causes {
   const { topic: topicName, partition: number } = partition;
   let leaderEvent: ClusterEvent | undefined;
   let lastLeader = noLeader;
@@ -117,7 +117,7 @@ export function copiedOutsideIsr(
   causes?: Causes,
 ): Phrase | undefined {
   if (!knowledgeOf(view)) return undefined;
-  const { explanations } = causes ?? causesOf(view, partition, english);
+  const { explanations } = causes ?? causesOf(view, partition);
   const fact = explanations.find(({ outOfSyncId }) => outOfSyncId === id);
   return fact?.chain.length === 0 ? ['broker {0} was outside the ISR when the cluster was imported', id] : undefined;
 }

@@ -22,7 +22,7 @@ export interface DiagnosisDetail {
   /** The nodes that are down share one row. */
   readonly groupsRows?: boolean;
   /** A fix with many rows of commands shows this command in their place. */
-  readonly insteadOfLongFix?: string | undefined;
+  readonly insteadOfLongFix?: Phrase | undefined;
   /** A window that is very low has only the best fix, or none. */
   readonly maxFixes?: number;
   /** What the page's description expects of the partitions. */

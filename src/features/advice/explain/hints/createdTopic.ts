@@ -1,5 +1,6 @@
 import { parsePartitionName } from '../../../../base/protocol/topicPartition';
 import type { Phrase } from '../../../../base/text/phrase';
+import { fixedCommand } from '../../../../base/text/phrase';
 import { findPartition } from '../../../../sim/model/findPartition';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { similarTopic } from './reasons/clusterReasons';
@@ -13,6 +14,7 @@ export function createdTopicNote(view: StoredCluster, topic: string, canUndo: bo
     const option = findPartition(view, name) ? ` --partition ${name.partition}` : '';
     meant = [['Did you mean {0}?', name.topic + option]];
   }
-  const undo: readonly Phrase[] = meant.length > 0 && canUndo ? [['To take it back: kafka-lab undo']] : [];
+  const undo: readonly Phrase[] =
+    meant.length > 0 && canUndo ? [['To take it back: {0}', fixedCommand`kafka-lab undo`]] : [];
   return inOneText([['There was no topic {0}, so Kafka has created it.', topic], ...meant, ...undo]);
 }

@@ -2,7 +2,7 @@ import { parseProperties } from '../../../../base/jvm/properties';
 import { homeLayouts } from '../../../../base/profiles/homeLayouts';
 import type { Profile, ProfileId } from '../../../../base/profiles/profile';
 import { profiles } from '../../../../base/profiles/profiles';
-import { offeredCommand, offering } from '../../../../base/text/phrase';
+import { fixedCommand, offeredCommand, offering } from '../../../../base/text/phrase';
 import { readTextIfReadable } from '../../../../host/files/wholeText';
 import { fileSystem } from '../../../../host/host';
 import { pathToOpen } from '../../../../host/process/commandState';
@@ -60,8 +60,10 @@ export function fileFacts({ words, unreadFile }: ToolRun, view: StoredCluster | 
   }
   const profile = profileForFile(words.join(' '), view?.profile);
   const layout = /etc[\\/]kafka[\\/]/.test(file ?? '') ? ['confluent'] : [];
-  const command = suggested`kafka-lab init --kafka-home ${layout} ${profile ? ['--profile', profile] : []}`;
-  return view ? { missingFile: file, replaceByKafkaHome: `${command} --force` } : { createKafkaHome: command };
+  const init = ['kafka-lab', 'init', '--kafka-home', ...layout, ...(profile ? ['--profile', profile] : [])];
+  return view
+    ? { missingFile: file, replaceByKafkaHome: suggestedCommand([...init, '--force']) }
+    : { createKafkaHome: suggestedCommand(init) };
 }
 
 /** A lab stops nodes on purpose, and needs its cluster. So only the lab may advise to change them. */
@@ -74,7 +76,7 @@ export function fittedToLab(facts: Facts, { words }: ToolRun): Facts {
       : offering('recovery', 'kafka-lab broker start ID');
   return {
     ...others,
-    labHint: 'kafka-lab lab hint',
+    labHint: fixedCommand`kafka-lab lab hint`,
     silentZooKeeper: zooKeeperReturn && 'ZooKeeper',
     ownStart: replaceByKafkaHome && words[0].endsWith('-server-start') ? ownStart : undefined,
   };

@@ -1,11 +1,11 @@
 import { translationOf } from '../../../../base/text/language';
-import { english, type Phrase } from '../../../../base/text/phrase';
+import type { Phrase, Translator } from '../../../../base/text/phrase';
 import { isReplayed, openSessions } from '../../../../storage/sessions/openSessions';
 import { pathExists } from '../../../../storage/store/clusterFile';
 import type { CliContext } from '../../../common/command/context';
 import { printHintLine } from '../../../common/command/hints/hint';
 import { withLossWarning } from '../../../common/command/hints/lossWarning';
-import { userLanguage } from '../../../common/command/language';
+import { userLanguage, userTranslator } from '../../../common/command/language';
 import type { ToolRun } from '../../../common/command/toolRuns/toolWatcher';
 import { readIndex } from '../glossary/entries';
 import { errorIn } from '../logLines/lines';
@@ -27,13 +27,13 @@ export async function hintForTool(context: CliContext, run: ToolRun): Promise<st
   const situation = { isClockManual: isClockManual(), hasReason: reason !== undefined };
   const allFacts = { ...fileFacts(run, view), ...(view && clusterFacts(run, view, situation)) };
   const facts = fittedToLab(allFacts, run);
-  const lines = [...(run.isStuck ? run.lines : []), english(facts.startFailure ?? '')];
+  const lines = [...(run.isStuck ? run.lines : []), typeof facts.startFailure === 'string' ? facts.startFailure : ''];
   const withHints = [...errors, ...logs].filter(({ hasHints }) => hasHints);
   const matching = lines.flatMap((line) => errorIn(withHints, line) ?? []);
   for (const entry of new Set([...matching, ...withHints.filter(({ isOftenSilent }) => isOftenSilent)])) {
     const whole = entry.read();
     const { hints = [] } = translationOf(whole, userLanguage(context)) ?? whole;
-    const hint = firstComplete(hints, facts);
+    const hint = firstComplete(hints, facts, userTranslator(context));
     if (hint !== undefined) return withLossWarning(context, hint.text, hint.values);
   }
   return reason && withLossWarning(context, reason);
@@ -48,7 +48,7 @@ export function warnOfFewBrokers(context: CliContext): void {
     .filter(({ isOftenSilent }) => isOftenSilent)
     .map((entry) => entry.read())
     .flatMap((entry) => (translationOf(entry, userLanguage(context)) ?? entry).hints ?? []);
-  const hint = firstComplete(hints, facts);
+  const hint = firstComplete(hints, facts, userTranslator(context));
   if (hint !== undefined) printHintLine(context.streams, hint.text);
 }
 
@@ -63,11 +63,11 @@ interface FilledHint {
 }
 
 /** Fills in the first hint for which all facts are known. */
-function firstComplete(hints: readonly string[], facts: Facts): FilledHint | undefined {
+function firstComplete(hints: readonly string[], facts: Facts, translate: Translator): FilledHint | undefined {
   for (const hint of hints) {
     const values = Array.from(hint.matchAll(placeholder), ([, name]) => facts[name!]);
     if (values.every((value) => value !== undefined))
-      return { text: hint.replace(placeholder, (_, name: string) => english(facts[name]!)), values };
+      return { text: hint.replace(placeholder, (_, name: string) => translate(facts[name]!)), values };
   }
   return undefined;
 }

@@ -194,12 +194,12 @@ export interface Finding {
   readonly symptom?: Symptom;
   readonly sentences: readonly Phrase[];
   /** It shows more. */
-  readonly command: string;
+  readonly command: Phrase;
 }
 
-const errorLogCommand = (id: number): string => suggested`kafka-lab log ${id} --level ERROR`;
+const errorLogCommand = (id: number): Phrase => suggested`kafka-lab log ${id} --level ERROR`;
 
-function commandFor({ kind, subject, broker: id }: Symptom, finder: Finder): string {
+function commandFor({ kind, subject, broker: id }: Symptom, finder: Finder): Phrase {
   if (kind === 'absent-node' && finder === 'disk') return errorLogCommand(id!);
   return subject ? explainCommand(subject) : 'kafka-lab status';
 }

@@ -225,7 +225,7 @@ export async function explainLine(
   return ExampleCluster.use(context, (cluster) => {
     if (entry) {
       const { title, text } = translationOf(entry, lang) ?? entry;
-      const way = finding ? [finding.command] : cluster.wayOut(entry, line);
+      const way = finding ? [printer.translate(finding.command)] : cluster.wayOut(entry, line);
       const events = finding ? [] : cluster.relatedEvents(entry, line, format === 'json' ? english : printer.translate);
       const findings = finding?.sentences.map((sentence) => printer.translate(sentence));
       const exception = ofException && (translationOf(ofException, lang) ?? ofException);

@@ -53,7 +53,7 @@ export function printPartition(
     notes: notesOf(view, answer, isWhole),
     losses: lossNotes(view, [partition]),
     displaced,
-    more: ['History, disks and other fixes: {0}', `${explainCommand(name)} --all`],
+    more: ['History, disks and other fixes: {0}', explainCommand(name, '--all')],
   };
   printAnswer(printer, view, page, isWhole);
   if (isWhole) printDetails(printer, answer);

@@ -1,5 +1,5 @@
 import { byRules } from '../../../../base/orderedRules';
-import { english, type Phrase } from '../../../../base/text/phrase';
+import { type Phrase, phraseKey } from '../../../../base/text/phrase';
 import type { Cell, Searches } from '../search/answer';
 import type { Finding } from '../search/search';
 import type { Subject } from '../survey/subject';
@@ -137,7 +137,7 @@ export class Adviser {
       if (!weakness) return changes.length > 0 ? changes : undefined;
       for (const change of changesFor(weakness, this.questions.options)) {
         const longer = [...changes, change];
-        const key = [...new Set(longer.map(({ text }) => english(text)))].sort().join();
+        const key = [...new Set(longer.map(({ text }) => phraseKey(text)))].sort().join();
         if (queue.size < limit && !queue.has(key)) queue.set(key, longer);
       }
     }

@@ -1,4 +1,5 @@
-import { english, joinPhrases, type Message, type Phrase } from '../../../../base/text/phrase';
+import type { Sentence } from '../../../../base/text/korean/sentences';
+import { joinPhrases, type Phrase, phraseKey } from '../../../../base/text/phrase';
 import type { Finding } from '../search/search';
 import type { Goal } from '../terms';
 import type { Advice, Difference } from './advice';
@@ -8,13 +9,13 @@ export function numberPhrase({ failureCount, searchedUpTo }: Finding): Phrase {
   return searchedUpTo < 0 ? ['unknown'] : ['more than {0}', searchedUpTo];
 }
 
-const gainSentences: Readonly<Record<Goal, Message[0]>> = {
+const gainSentences: Readonly<Record<Goal, Sentence>> = {
   stop: 'The failures ({0}) for a stop rise from {2} to {1}.',
   lose: 'The failures ({0}) for a loss rise from {2} to {1}.',
   read: 'The failures ({0}) that stop reads rise from {2} to {1}.',
 };
 
-const lossClauses: Readonly<Record<Goal, Message[0]>> = {
+const lossClauses: Readonly<Record<Goal, Sentence>> = {
   stop: 'the failures ({0}) for a stop fall from {2} to {1}',
   lose: 'the failures ({0}) for a loss fall from {2} to {1}',
   read: 'the failures ({0}) that stop reads fall from {2} to {1}',
@@ -22,7 +23,7 @@ const lossClauses: Readonly<Record<Goal, Message[0]>> = {
 
 /** The costs, and each number that falls. */
 export function pricePhrase({ changes, losses }: Advice): Phrase {
-  const costs = new Map(changes.flatMap((change) => change.costs).map((cost) => [english(cost), cost]));
+  const costs = new Map(changes.flatMap((change) => change.costs).map((cost) => [phraseKey(cost), cost]));
   const changeOf = ({ goal, before, after }: Difference): string =>
     [goal, before.failureCount, after.failureCount].join();
   const firstOfEach = losses.filter(

@@ -1,6 +1,13 @@
 import { modeNames, profiles } from '../../../../base/profiles/profiles';
 import { acksText } from '../../../../base/text/acksText';
-import { countPhrase, english, joinPhrases, type Phrase, type Translator } from '../../../../base/text/phrase';
+import {
+  countPhrase,
+  distinctPhrases,
+  english,
+  joinPhrases,
+  type Phrase,
+  type Translator,
+} from '../../../../base/text/phrase';
 import { tableLines } from '../../../../base/text/table';
 import { offsetsTopic } from '../../../../sim/model/topicNames';
 import { uncheckedOnCopyText } from '../../../common/command/cluster/copyDoubts';
@@ -108,7 +115,7 @@ function weakestNames({ weakest }: ProvedCell): readonly string[] {
 function headingOf({ groups, acks, isAboutCluster }: Report): Phrase {
   const settings = groups.map(({ shape }) => settingsPhrase(shape));
   const names = namesOf(groups);
-  const shared = new Set(settings.map(english)).size === 1 ? settings[0]! : `acks=${acksText(acks)}`;
+  const shared = distinctPhrases(settings).length === 1 ? settings[0]! : `acks=${acksText(acks)}`;
   if (!isAboutCluster) return shared;
   return ['{0}: {1}', names.length === 1 ? names[0]! : countPhrase(names.length, 'partition'), shared];
 }

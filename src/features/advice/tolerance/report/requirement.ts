@@ -1,4 +1,5 @@
-import type { Message, Phrase } from '../../../../base/text/phrase';
+import type { Sentence } from '../../../../base/text/korean/sentences';
+import type { Phrase } from '../../../../base/text/phrase';
 import { offsetsTopic } from '../../../../sim/model/topicNames';
 import { CheckFailed, type CliContext } from '../../../common/command/context';
 import { localized } from '../../../common/command/language';
@@ -16,7 +17,7 @@ export interface Breach {
   readonly cell?: ProvedCell;
 }
 
-const countSentences: Readonly<Record<Goal, Message[0]>> = {
+const countSentences: Readonly<Record<Goal, Sentence>> = {
   stop: 'Failures that stop writes: {0}',
   lose: 'Failures that lose a record: {0}',
   read: 'Failures that stop reads: {0}',

@@ -1,3 +1,4 @@
+import type { Sentence } from '../../../../base/text/korean/sentences';
 import { andMore, joinPhrases, type Message, type Phrase, type Translator } from '../../../../base/text/phrase';
 import { noLeader } from '../../../../sim/model/cluster';
 import { isIsrTooSmall } from '../../../../sim/model/partitionHealth';
@@ -30,14 +31,14 @@ export function joinedEpisodes(episodes: readonly Episode[]): readonly Episode[]
 }
 
 /** One sentence for one broker, and one for several. */
-function aboutBrokers(ids: readonly number[], naming: Naming, one: Message[0], several = one): Message {
+function aboutBrokers(ids: readonly number[], naming: Naming, one: Sentence, several = one): Message {
   return [ids.length === 1 ? one : several, ids.map(naming).join(', ')];
 }
 
 export function failureClause(episode: Episode, naming: Naming): Message {
   const { transition, before } = episode;
   const ids = transition.ids.filter((id) => !nodeOf(before, id)!.member.isSeparate);
-  const about = (one: Message[0], several?: Message[0]): Message => aboutBrokers(ids, naming, one, several);
+  const about = (one: Sentence, several?: Sentence): Message => aboutBrokers(ids, naming, one, several);
   if (transition.kind === 'crash') return about('broker {0} crashes', 'brokers {0} crash');
   if (transition.kind === 'power') return about('broker {0} loses power', 'brokers {0} lose power');
   if (transition.kind === 'disk')

@@ -2,6 +2,7 @@ import { byRules } from '../../../../base/orderedRules';
 import { profiles } from '../../../../base/profiles/profiles';
 import { groupBy } from '../../../../base/protocol/perTopic';
 import type { Partition } from '../../../../sim/model/cluster';
+import { isIsrTooSmall } from '../../../../sim/model/partitionHealth';
 import { minIsrForWrites } from '../../../../sim/rules/writes';
 import { type Member, maxSpareControllers, type Shape } from '../model/shape';
 import type { Condition } from './condition';
@@ -59,7 +60,7 @@ export class ShapeSurvey {
         profiles[settings.profile].strictMinIsr,
       );
       // If a healthy partition takes writes, a new record is at least as easy to lose as the present ones.
-      const needsRecords = minIsr > replicas.length || plainMembers.some(({ trouble }) => trouble);
+      const needsRecords = isIsrTooSmall(replicas, minIsr) || plainMembers.some(({ trouble }) => trouble);
       const records = needsRecords
         ? reader.recordPlaces(partition, brokerIds.slice(0, replicas.length), settings.acks)
         : undefined;

@@ -1,5 +1,7 @@
+import type { Phrase } from '../../../../base/text/phrase';
 import { currentCommand } from '../../../../host/process/commandState';
 import type { Streams } from '../../../../host/terminal/streams';
+import { terminalTranslator } from '../language';
 import { printOwnMessage } from '../printing/ownText';
 
 /** Whether a person reads standard error and wants hints. Pipes and files get exactly what Kafka prints. */
@@ -11,14 +13,14 @@ export function showsHints(streams: Streams): boolean {
  * Prints one note of kafka-lab's own on a terminal's standard error.
  * @param command a line for the user to copy. It gets a line of its own
  */
-export function printHintLine(streams: Streams, text: string, command?: string): void {
+export function printHintLine(streams: Streams, text: string, command?: Phrase): void {
   if (!showsHints(streams)) return;
   if (streams.holdHint && command === undefined) {
     streams.holdHint(text);
     return;
   }
   printOwnMessage(streams, `kafka-lab: ${text}`);
-  if (command !== undefined) streams.output.printMessage(`    ${command}`);
+  if (command !== undefined) streams.output.printMessage(`    ${terminalTranslator(streams)(command)}`);
 }
 
 /** A failed search for a hint must not change the result of the command. */

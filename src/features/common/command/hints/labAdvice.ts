@@ -1,14 +1,19 @@
-import { type Message, type Phrase, phraseOf } from '../../../../base/text/phrase';
+import type { Command } from '../../../../base/text/phrase';
+import { fixedCommand, type Message, type Phrase, phraseOf, withCommands } from '../../../../base/text/phrase';
 import { ClusterFileError } from '../../../../host/files/fileErrors';
 import { basename, dirname } from '../../../../host/paths';
 import { labsFolderName } from '../../../../storage/locations/clusterPaths';
 import { currentActivity } from '../../activity/current';
+import { withShortWords } from './promptWords';
 
-/** Adapts a message for a terminal. A new cluster would end a lab, but the lab can restore that of its step. */
-export function withLabAdvice(message: string): string {
-  return message.replace(/kafka-lab init --force(?: --empty| --(?:profile|compose) [\w.-]+)*/, (command) =>
-    currentActivity().canReset ? 'kafka-lab lab reset' : command,
-  );
+/** Adapts an error for a terminal. A new cluster would end a lab, but the lab can restore that of its step. */
+export function withLabAdvice(phrase: Phrase): Phrase {
+  const keepingLab = (command: Command): Command => {
+    const [, name, verb, ...options] = command;
+    const replacesCluster = name === 'kafka-lab' && verb === 'init' && options.includes('--force');
+    return replacesCluster && currentActivity().canReset ? fixedCommand`kafka-lab lab reset` : command;
+  };
+  return withShortWords(typeof phrase === 'string' ? phrase : withCommands(phrase, keepingLab));
 }
 
 /** The advice for a damaged copy of the cluster that belongs to the present lab, round or drill. */

@@ -1,6 +1,6 @@
 import { printEnvelope } from '../../../../base/text/envelope';
 import { translatorFor } from '../../../../base/text/language';
-import { english } from '../../../../base/text/phrase';
+import { english, fixedCommand } from '../../../../base/text/phrase';
 import { activeLab } from '../../../../storage/locations/clusterPaths';
 import { drillLabId, isDrillRunning } from '../../../../storage/locations/drillFolder';
 import { activityIn } from '../../../common/activity/current';
@@ -35,7 +35,8 @@ export async function finishDrill(context: CliContext, { format, giveUp, full }:
   const last = full && hasEnded && format !== 'json' ? lastDebriefing(context.home) : undefined;
   if (last) return (await DrillPrinter.create(context, last.language)).markdown(withCommandBlocks(last.markdown));
   const { path, seed, level, language, moves, release, state, exam, hints = [] } = RunningDrill.load(context).record;
-  if (exam !== undefined) throw new CliRefusal(['This drill belongs to an exam. Go on with: kafka-lab exam next']);
+  if (exam !== undefined)
+    throw new CliRefusal(['This drill belongs to an exam. Go on with: {0}', fixedCommand`kafka-lab exam next`]);
   if (state.diagnoses.length === 0 && !giveUp)
     throw new CliRefusal([
       'Name the cause first: kafka-lab drill diagnose CAUSE:WHERE. To end without it, add --give-up',
@@ -81,7 +82,8 @@ async function confirmEarlyEnd(context: CliContext, { score, scenario, outcome }
   const question = score.repaired
     ? 'You have named only one of the two causes. Finish anyway?'
     : 'The incident is not over, or the cluster is too weak. Finish anyway?';
-  if (!(await confirm(context, [question]))) throw new CliRefusal(['The drill goes on. Stuck? kafka-lab drill hint']);
+  if (!(await confirm(context, [question])))
+    throw new CliRefusal(['The drill goes on. {0}', ['Stuck? {0}', fixedCommand`kafka-lab drill hint`]]);
 }
 
 function resultData(result: Result, hints: number) {

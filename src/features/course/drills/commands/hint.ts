@@ -1,5 +1,5 @@
 import { unnamedReleases } from '../../../../base/oldEffects';
-import { english, type Message } from '../../../../base/text/phrase';
+import { fixedCommand, type Message, phraseKey } from '../../../../base/text/phrase';
 import { shellText } from '../../../../base/text/shell';
 import { isDrillRunning } from '../../../../storage/locations/drillFolder';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
@@ -19,7 +19,8 @@ import { DrillPrinter } from './printer';
 /** `kafka-lab drill hint`: shows the next hint. After the last one, it repeats all of them. */
 export async function showHint(context: CliContext): Promise<void> {
   const { record } = RunningDrill.load(context);
-  if (record.exam !== undefined) throw new CliRefusal(['An exam has no hints. Go on with: kafka-lab exam']);
+  if (record.exam !== undefined)
+    throw new CliRefusal(['An exam has no hints. Go on with: {0}', fixedCommand`kafka-lab exam`]);
   const seen = seenHints(record);
   const { hints, order, isRepaired } = await onStage(context, record, async (stage) => {
     const repairs = await repairsOf(stage, record.moves);
@@ -34,7 +35,7 @@ export async function showHint(context: CliContext): Promise<void> {
   if (isRepaired) printer.lines(['You have already repaired this fault. The hint helps you to name its cause.'], '');
   if (isBesideGuide(context)) return printer.lines(['The guide shows the hint.']);
   printer.markdown(withCommandBlocks(hints[seen.length] ?? hints.join('\n\n')));
-  if (seen.length + 1 < hints.length) printer.lines('', ['Still stuck? kafka-lab drill hint']);
+  if (seen.length + 1 < hints.length) printer.lines('', ['Still stuck? {0}', fixedCommand`kafka-lab drill hint`]);
   else printer.lines('', ['That was the last hint. After the repair: kafka-lab drill finish']);
 }
 
@@ -75,7 +76,7 @@ async function repairsOf(stage: Stage, moves: readonly Move[]): Promise<readonly
   if (moves.length === 0) return incidents.map(() => 'open');
   const problemsAfter = async (solved: readonly Incident[]) => {
     const { problems } = await stage.play([...moves, ...movesOf(solutionOf(solved), stage.readCall)]);
-    return problems.map((problem) => english(problem)).join();
+    return problems.map((problem) => phraseKey(problem)).join();
   };
   const afterAll = await problemsAfter(incidents);
   const repairs: Repair[] = [];

@@ -1,5 +1,6 @@
 import { printEnvelope } from '../../../../base/text/envelope';
 import type { Phrase } from '../../../../base/text/phrase';
+import { fixedCommand } from '../../../../base/text/phrase';
 import { dirname } from '../../../../host/paths';
 import { isDrillRunning } from '../../../../storage/locations/drillFolder';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
@@ -119,6 +120,6 @@ export async function listCauses(context: CliContext, options: ListOptions): Pro
     offeredCauses(causes, record).map(({ cause, title }) => [cause, title]),
   );
   printer.lines('', ['Name the cause, and the node, topic or group that has it: kafka-lab drill diagnose CAUSE:WHERE']);
-  if (record?.isFirst) printer.lines(['How to repair, name the cause and finish: kafka-lab drill']);
+  if (record?.isFirst) printer.lines(['How to repair, name the cause and finish: {0}', fixedCommand`kafka-lab drill`]);
   else printer.lines(['In WHERE, write a link or several nodes with commas, such as cut-link:2,3.']);
 }

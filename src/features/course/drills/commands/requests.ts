@@ -2,6 +2,7 @@ import { cutLine } from '../../../../base/text/columns';
 import { printEnvelope } from '../../../../base/text/envelope';
 import { nearestWord } from '../../../../base/text/nearestWord';
 import type { Message } from '../../../../base/text/phrase';
+import { fixedCommand } from '../../../../base/text/phrase';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { ShownCommands } from '../../../common/command/hints/shownCommands';
 import { suggested } from '../../../common/command/hints/suggestedCommand';
@@ -22,7 +23,7 @@ export async function makeRequest(context: CliContext, argv: readonly string[]):
   await RunningDrill.makeMove(context, async ({ play, record }) => {
     answer = play.request(words);
     if (record.exam !== undefined && argv[0] === 'diagnose')
-      answer = ['Noted. You can change the diagnosis until: kafka-lab exam next'];
+      answer = ['Noted. You can change the diagnosis until: {0}', fixedCommand`kafka-lab exam next`];
     return { words };
   });
   context.out(localized(context, answer!));
@@ -58,7 +59,7 @@ export async function diagnose(context: CliContext, words: readonly string[]): P
   const other = dropped.find(({ cause }) => cause !== answers[0]!.cause);
   context.out(localized(context, ['There are two faults. Name both in one command:']));
   const both = suggested`kafka-lab drill diagnose ${named[0]!} ${other ? diagnosisText(other) : 'CAUSE:WHERE'}`;
-  context.out(new ShownCommands().text(both));
+  context.out(new ShownCommands().text(localized(context, both)));
 }
 
 interface Answer {

@@ -1,7 +1,7 @@
 import type { ProfileId } from '../../../../base/profiles/profile';
 import { profiles } from '../../../../base/profiles/profiles';
 import { printEnvelope } from '../../../../base/text/envelope';
-import { type Message, type ReplacedSentences, withSentences } from '../../../../base/text/phrase';
+import { fixedCommand, type Message, type ReplacedSentences, withSentences } from '../../../../base/text/phrase';
 import { fileSystem } from '../../../../host/host';
 import { absolutePath } from '../../../../host/process/commandState';
 import { activeLab, setActiveLab } from '../../../../storage/locations/clusterPaths';
@@ -203,8 +203,8 @@ function printStory(printer: DrillPrinter, { alert, exam, level }: DrillRecord, 
   printer.lines('', `Kafka ${profiles[profile].kafkaVersion}: --bootstrap-server ${bootstrapServers}`);
   printer.lines(['Commands now use the cluster of this drill. Begin with this command:']);
   printer.commands([story.command]);
-  printer.lines('', ['How to repair, name the cause and finish: kafka-lab drill']);
-  if (exam === undefined) printer.lines(['A hint costs no points: kafka-lab drill hint']);
+  printer.lines('', ['How to repair, name the cause and finish: {0}', fixedCommand`kafka-lab drill`]);
+  if (exam === undefined) printer.lines(['A hint costs no points: {0}', fixedCommand`kafka-lab drill hint`]);
 }
 
 /** If the alert is long, the lines that matter least give way. */

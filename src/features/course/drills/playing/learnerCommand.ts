@@ -1,5 +1,6 @@
 import { toText } from '../../../../base/bytes';
 import type { Message } from '../../../../base/text/phrase';
+import { fixedCommand } from '../../../../base/text/phrase';
 import { type CallReader, optionValue } from '../../../../base/typedCall';
 import { readFileFromDisk } from '../../../../host/files/wholeText';
 import { currentHost } from '../../../../host/host';
@@ -122,5 +123,5 @@ function refusalOf(words: readonly string[], readCall: CallReader): Message | un
   if (kind !== 'closed') return undefined;
   const hasSubcommands = ['fault', 'clock', 'broker', 'controller'].includes(words[1]!);
   const command = isScheduled(words, readCall) ? '--after' : words.slice(0, hasSubcommands ? 3 : 2).join(' ');
-  return ['{0} is not open during a drill. See what is open: kafka-lab drill', command];
+  return ['{0} is not open during a drill. See what is open: {1}', command, fixedCommand`kafka-lab drill`];
 }

@@ -1,4 +1,4 @@
-import { english, PhraseError, type Translator } from '../../../../base/text/phrase';
+import { PhraseError, type Translator } from '../../../../base/text/phrase';
 import { succeeds } from '../../../../base/unlessFailed';
 import type { EventGroup } from '../../../../sim/model/event';
 import type { Application } from '../incident/applications';
@@ -85,7 +85,11 @@ export async function playMove(
         )
       : [];
   let changes = 0;
-  if (kind === 'run') changes = changeCount(eventsSince(play, before.offset, english), ownEdits.length > 0);
+  if (kind === 'run')
+    changes = changeCount(
+      eventsSince(play, before.offset, /* no texts */ () => ''),
+      ownEdits.length > 0,
+    );
   const request = kind === 'request' ? parseRequest(move.words.slice(2)) : undefined;
   const isDiagnosis = request?.ok === true && request.value.kind === 'diagnose';
   if (kind === 'request' && !hasFailed && !isDiagnosis) changes = 1;

@@ -1,4 +1,4 @@
-import { english, type Phrase } from '../../../../base/text/phrase';
+import { type Phrase, phraseKey } from '../../../../base/text/phrase';
 import { shellLine } from '../../../../base/text/shell';
 import { fileSystem } from '../../../../host/host';
 import { ShellEndedError } from '../../../../host/interfaces/shell';
@@ -269,9 +269,9 @@ export class LabAdvisor {
   typos(folder: LabFolder, step: Step): readonly Phrase[] {
     const typosAt = (path: string) =>
       this.host.withCluster(path, (session) => session.read((view) => typosIn(view, this.lab)));
-    const earlier = folder.hasStepStart(step.number) ? typosAt(folder.stepStartPath(step.number)).map(english) : [];
+    const earlier = folder.hasStepStart(step.number) ? typosAt(folder.stepStartPath(step.number)).map(phraseKey) : [];
     return typosAt(folder.cluster)
-      .filter((typo) => !earlier.includes(english(typo)))
+      .filter((typo) => !earlier.includes(phraseKey(typo)))
       .slice(0, maxReportedTypos);
   }
 

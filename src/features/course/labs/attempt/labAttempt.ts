@@ -1,3 +1,4 @@
+import { fixedCommand } from '../../../../base/text/phrase';
 import type { CallReader } from '../../../../base/typedCall';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { newStep, type Progress, type ReviewCard, type StepProgress } from '../../../../storage/files/labProgress';
@@ -144,7 +145,8 @@ export class LabAttempt {
    * no longer finish the lab, `stuck` in the result has the reason and advice. @throws LabError if a question is open
    */
   async check(): Promise<StepResult> {
-    if (this.unansweredQuestion) throw new LabError(['There is a question to answer first: kafka-lab lab answer']);
+    if (this.unansweredQuestion)
+      throw new LabError(['There is a question to answer first: {0}', fixedCommand`kafka-lab lab answer`]);
     const checkResults = this.evaluate(this.step.checks);
     const passesAllChecks = checkResults.every(({ passed }) => passed);
     const stuck = await this.findDeadEnd();
@@ -231,7 +233,11 @@ export class LabAttempt {
   goTo(number: number): void {
     if (!this.lab.steps.some((step) => step.number === number)) throw new LabError(['There is no step {0}', number]);
     if (!this.folder.hasStepStart(number))
-      throw new LabError(['You have not reached step {0} yet. Finish this step, or run: kafka-lab lab skip', number]);
+      throw new LabError([
+        'You have not reached step {0} yet. Finish this step, or run: {1}',
+        number,
+        fixedCommand`kafka-lab lab skip`,
+      ]);
     this.folder.restoreStep(number);
     if (this.lab.frontMatter.operator) this.keptFiles.push(...restoreOperatorFiles(this.folder.path, number));
     this.enterStep(number);

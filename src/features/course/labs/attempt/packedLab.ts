@@ -1,6 +1,7 @@
 import { type InferOutput, is, literal, minValue, number, object, pipe, record, string } from 'valibot';
 import { equalBytes, toBytes, toText } from '../../../../base/bytes';
 import { gunzip, gzip } from '../../../../base/gzip';
+import type { Phrase } from '../../../../base/text/phrase';
 import { unlessFailed } from '../../../../base/unlessFailed';
 import { ClusterFileError, withFileErrors, withWriteErrors } from '../../../../host/files/fileErrors';
 import { fileSystem } from '../../../../host/host';
@@ -41,7 +42,7 @@ export function mayBePackedLab(path: string): boolean {
  * @throws ClusterFileError if the file can't be written, or if it exists already. With --force, an existing file is
  * replaced if it is an exported lab
  */
-export function packLab(home: string, id: string, path: string, forceHint: string | undefined): void {
+export function packLab(home: string, id: string, path: string, forceHint: Phrase | undefined): void {
   if (withWriteErrors(path, () => pathExists(path))) {
     if (forceHint !== undefined)
       throw new ClusterFileError([
@@ -79,7 +80,7 @@ export function packLab(home: string, id: string, path: string, forceHint: strin
 export function unpackLab(
   path: string,
   home: string,
-  forceHint: string | undefined,
+  forceHint: Phrase | undefined,
   beforeReplacing: (id: string) => void,
 ): string {
   const { id: packedId, files } = readPackedLab(path);

@@ -1,7 +1,7 @@
 import { translationOf } from '../../../../base/text/language';
 import type { Phrase } from '../../../../base/text/phrase';
 import { currentCommand } from '../../../../host/process/commandState';
-import { suggested } from '../../../common/command/hints/suggestedCommand';
+import { suggestedLine } from '../../../common/command/hints/suggestedCommand';
 import { bundledLabsFolder, type LabHead, labHeadsIn } from './labCatalog';
 import { labNumber, readTracks } from './tracks';
 
@@ -65,5 +65,5 @@ export function labsFrom(labs: readonly CourseLab[], id: string): readonly Cours
 }
 
 export function startCommand({ number, front }: CourseLab): string {
-  return suggested`kafka-lab lab start ${number ?? front.id}`;
+  return suggestedLine(['kafka-lab', 'lab', 'start', String(number ?? front.id)]);
 }

@@ -1,4 +1,5 @@
 import { printEnvelope } from '../../../../base/text/envelope';
+import { fixedCommand } from '../../../../base/text/phrase';
 import type { CliContext } from '../../../common/command/context';
 import type { FormatOption } from '../../../common/command/printing/output';
 import { isStillHidden, toolHint } from '../attempt/hiddenBlocks';
@@ -32,7 +33,7 @@ export function hint(context: CliContext, { format }: FormatOption): Promise<voi
     // A step without checks is done when the learner has answered its questions.
     const isDone = !stuck && attempt.step.checks.length === 0 && attempt.stepProgress.doneMs !== null;
     if ((isGoalReached || isDone) && !nextHint)
-      return printer.print(['You have reached the goal of this step. Go on: kafka-lab lab next']);
+      return printer.print(['You have reached the goal of this step. Go on: {0}', fixedCommand`kafka-lab lab next`]);
     printer.printSilentSlips();
     if (stuck?.files) return printRecovery(printer, stuck);
     if (!stuck) await printWeakerLines({ attempt, printer });
@@ -40,7 +41,7 @@ export function hint(context: CliContext, { format }: FormatOption): Promise<voi
     printer.printOpenGoals(nextHint ? attempt.stepProgress.hints.length : attempt.step.goals.length);
     if (nextHint) printer.printHint(nextHint);
     if (stuck) return printRecovery(printer, stuck);
-    if (nextHint) return printer.print(['Still stuck? kafka-lab lab hint']);
+    if (nextHint) return printer.print(['Still stuck? {0}', fixedCommand`kafka-lab lab hint`]);
     return printLastAdvice({ attempt, printer });
   });
 }
@@ -90,8 +91,11 @@ async function printLastAdvice({ attempt, printer }: LabContext): Promise<void> 
   // There is no new hint. Repeat the last shown hint that still applies.
   const earlier = attempt.read((view) => earlierHint(view, attempt.step, attempt.stepProgress.hints));
   if (earlier) printer.printHint(earlier);
-  if (attempt.unansweredQuestion) return printer.print(['There is a question to answer first: kafka-lab lab answer']);
+  if (attempt.unansweredQuestion)
+    return printer.print(['There is a question to answer first: {0}', fixedCommand`kafka-lab lab answer`]);
   return printer.print([
-    'No other hint now. Show the solution: kafka-lab lab solution    Start the step again: kafka-lab lab reset',
+    'No other hint now. Show the solution: {0}    Start the step again: {1}',
+    fixedCommand`kafka-lab lab solution`,
+    fixedCommand`kafka-lab lab reset`,
   ]);
 }

@@ -1,5 +1,5 @@
 import { printEnvelope } from '../../../../base/text/envelope';
-import { verbatim } from '../../../../base/text/phrase';
+import { fixedCommand, verbatim } from '../../../../base/text/phrase';
 import { progressOfLab } from '../../../../storage/files/labProgress';
 import { activeLab, clusterFileIn, setActiveLab } from '../../../../storage/locations/clusterPaths';
 import { drillLabId } from '../../../../storage/locations/drillFolder';
@@ -84,7 +84,11 @@ export function check(context: CliContext, { format }: FormatOption): Promise<vo
     if (mustAskFirst(context, { attempt, printer }, format)) return askFirst(context);
     if (!attempt.unansweredQuestion && (await reportsFailedCommand({ attempt, printer }, format))) {
       attempt.countFailedCheck();
-      return printer.print('', ['Then: kafka-lab lab check    Or go on without it: kafka-lab lab next']);
+      return printer.print('', [
+        'Then: {0}    Or go on without it: {1}',
+        fixedCommand`kafka-lab lab check`,
+        fixedCommand`kafka-lab lab next`,
+      ]);
     }
     const leftOut = await leftOutCommands(attempt);
     const result = await attempt.check();
@@ -94,7 +98,7 @@ export function check(context: CliContext, { format }: FormatOption): Promise<vo
       if (result.isDone) await printer.printWarnings(attempt.step);
       printer.printChecks(result);
       if (result.isDone && !result.isLastStep && !printer.isBesideGuide)
-        printer.print('', ['Go on: kafka-lab lab next']);
+        printer.print('', ['Go on: {0}', fixedCommand`kafka-lab lab next`]);
     }
     return requireDone(result);
   });
@@ -239,7 +243,7 @@ export function answer(context: CliContext, words: readonly string[], { format }
       return ask(context, { attempt, printer }, question);
     }
     if (words.length === 0)
-      throw new LabError(['Add your answer: kafka-lab lab answer {0}', answerPlaceholder(question)]);
+      throw new LabError(['Add your answer: {1} {0}', answerPlaceholder(question), fixedCommand`kafka-lab lab answer`]);
     const answerText = attempt.answer(words.join(' '));
     if (format === 'json') return printLabJson(context, attempt);
     printer.printAnswer(question!, answerText);
@@ -296,7 +300,7 @@ async function ask(context: CliContext, { attempt, printer }: LabContext, questi
   await printer.show(question);
   const input = await askQuestion(context, question, printer.translate);
   if (input === undefined)
-    return printer.print(['The question stays open. Answer it when you like: kafka-lab lab answer']);
+    return printer.print(['The question stays open. Answer it when you like: {0}', fixedCommand`kafka-lab lab answer`]);
   printer.printAnswer(question, attempt.answer(input));
   await printer.printAfterQuestion(question);
   return askOpenQuestion(context, { attempt, printer });

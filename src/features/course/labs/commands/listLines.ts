@@ -1,5 +1,6 @@
 import { displayWidth, wrapWords } from '../../../../base/text/columns';
 import type { Phrase } from '../../../../base/text/phrase';
+import { fixedCommand } from '../../../../base/text/phrase';
 import { tableLines } from '../../../../base/text/table';
 import type { Canvas } from '../../../common/command/printing/canvas';
 import { dueCards } from '../attempt/review';
@@ -120,7 +121,7 @@ function firstOpenLab(labs: readonly ListedLab[]): ListedLab {
 }
 
 function nextAction(next: ListedLab): Phrase {
-  return isInProgress(next) ? ['Go on: kafka-lab lab'] : ['Begin with: {0}', startCommand(next.lab)];
+  return isInProgress(next) ? ['Go on: {0}', fixedCommand`kafka-lab lab`] : ['Begin with: {0}', startCommand(next.lab)];
 }
 
 function reviewNotes(labs: readonly ListedLab[], nowMs: number): readonly Phrase[] {

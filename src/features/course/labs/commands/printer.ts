@@ -5,6 +5,7 @@ import { translatorFor } from '../../../../base/text/language';
 import { markdownLines } from '../../../../base/text/markdownLines';
 import type { Paint } from '../../../../base/text/paint';
 import type { Phrase, Translator } from '../../../../base/text/phrase';
+import { fixedCommand } from '../../../../base/text/phrase';
 import { fittedOutput } from '../../../../base/text/tabs';
 import { stepRunsIn } from '../../../../storage/files/stepRuns';
 import { type CheckResult, checkResultPhrase, checkResultText, countsLosses } from '../../../common/checks/check';
@@ -150,7 +151,7 @@ export class LabPrinter {
     const result = await attempt.check();
     if (rest.length > 0) this.print('');
     this.printChecks(result);
-    return result.isLastStep ? undefined : this.print('', ['Go on: kafka-lab lab next']);
+    return result.isLastStep ? undefined : this.print('', ['Go on: {0}', fixedCommand`kafka-lab lab next`]);
   }
 
   /**
@@ -188,7 +189,7 @@ export class LabPrinter {
       if (stuck && !stuck.harms && !stuck.files && checkResults.every(({ passed }) => passed))
         this.print(['All checks pass, but step {0} would not work with the cluster as it is now.', stuck.step]);
       if (stuck) printRecovery(this, stuck);
-      else this.print(['The step is not done yet. Stuck? kafka-lab lab hint']);
+      else this.print(['The step is not done yet. {0}', ['Stuck? {0}', fixedCommand`kafka-lab lab hint`]]);
       return;
     }
     this.printAnswerResults(answerResults);
@@ -300,7 +301,9 @@ export class LabPrinter {
   }
 
   printUnfinished({ message }: CheckResult): void {
-    this.printSentence(this.translate(['The step is not done yet: {0}. Stuck? kafka-lab lab hint', message]));
+    this.printSentence(
+      this.translate(['The step is not done yet: {0}. {1}', message, ['Stuck? {0}', fixedCommand`kafka-lab lab hint`]]),
+    );
   }
 
   /** Warns about slips for which Kafka prints no error: a mistyped name, and a failed start with -daemon. */
@@ -334,7 +337,7 @@ export class LabPrinter {
       if (typeof command === 'string') return this.commandLines(command);
       const { tool } = outlineOf(command.text, this.context.readCall);
       if (!command.isHidden || tool === command.text) return this.commandLines(command.text);
-      return [this.placeholderLine(['{0} … (write it yourself, or: kafka-lab lab hint)', tool])];
+      return [this.placeholderLine(['{0} … (write it yourself, or: {1})', tool, fixedCommand`kafka-lab lab hint`])];
     });
     this.print(title, ...lines, ...this.noteLines());
   }
@@ -344,7 +347,8 @@ export class LabPrinter {
     if (!isHidden && !text.includes('<<')) return this.printCommands(["The step's next command:"], [text]);
     const { parts } = this.attempt.step;
     const request = parts[parts.indexOf(block) - 1];
-    if (!isHidden || request?.kind !== 'prose') return this.print(['Show the step again: kafka-lab lab status']);
+    if (!isHidden || request?.kind !== 'prose')
+      return this.print(['Show the step again: {0}', fixedCommand`kafka-lab lab status`]);
     const lines = this.linesOf(request);
     return this.print(['Go on with the step:'], ...lines.slice(lines.lastIndexOf('') + 1));
   }
@@ -481,9 +485,14 @@ export class LabPrinter {
     const faint = (phrase: Phrase) => this.print(paint.faint(this.translate(phrase)));
     const question = attempt.unansweredQuestion;
     this.print('');
-    if (question) faint(['Answer: kafka-lab lab answer {0}', answerPlaceholder(question)]);
-    else if (attempt.step.checks.length === 0) faint(['Go on: kafka-lab lab next']);
-    else faint(['Done? kafka-lab lab check    Stuck? kafka-lab lab hint']);
+    if (question) faint(['Answer: {1} {0}', answerPlaceholder(question), fixedCommand`kafka-lab lab answer`]);
+    else if (attempt.step.checks.length === 0) faint(['Go on: {0}', fixedCommand`kafka-lab lab next`]);
+    else
+      faint([
+        '{0}    {1}',
+        ['Done? {0}', fixedCommand`kafka-lab lab check`],
+        ['Stuck? {0}', fixedCommand`kafka-lab lab hint`],
+      ]);
   }
 }
 

@@ -1,3 +1,4 @@
+import { fixedCommand } from '../../../../base/text/phrase';
 import type { CliContext } from '../../../common/command/context';
 import type { LabAttempt } from '../attempt/labAttempt';
 import type { Verdict } from '../verdict/verdict';
@@ -27,7 +28,7 @@ export async function printRemark(context: CliContext, attempt: LabAttempt, verd
   if (verdict.kind === 'wrong') {
     printer.printMistake(verdict.what, verdict.hint);
     if (verdict.next.length > 0) printer.printCommands(['To go on, run:'], verdict.next);
-    else printer.print(['Try again. Stuck? kafka-lab lab hint']);
+    else printer.print(['Try again. {0}', ['Stuck? {0}', fixedCommand`kafka-lab lab hint`]]);
   }
   await printer.show();
 }

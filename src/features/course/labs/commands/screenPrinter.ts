@@ -1,5 +1,6 @@
 import { loadPaint, type Paint } from '../../../../base/text/paint';
 import type { Phrase } from '../../../../base/text/phrase';
+import { fixedCommand } from '../../../../base/text/phrase';
 import { currentHost } from '../../../../host/host';
 import { type CliContext, CliExit } from '../../../common/command/context';
 import { canOfferShell, isAtCoursePrompt, shellOffer } from '../../../common/command/hints/shellOffer';
@@ -77,7 +78,7 @@ export class ScreenPrinter extends LabPrinter {
     this.explainsOutput = false;
     this.precedesOffer = false;
     if (await showPages(context, Number.isFinite(size.rows) ? pages : [pages.flat()], this.translate)) return;
-    context.out(this.translate(['Show the step again: kafka-lab lab status']));
+    context.out(this.translate(['Show the step again: {0}', fixedCommand`kafka-lab lab status`]));
     throw new CliExit(0);
   }
 
@@ -175,7 +176,7 @@ export class ScreenPrinter extends LabPrinter {
     const { step, unansweredQuestion } = this.attempt;
     if (unansweredQuestion && this.asksAtOnce) return this.print('');
     const offersHint = step === this.attempt.lab.steps[0] || step.solution !== undefined || this.hidesCommands;
-    const help = offersHint ? this.paint.faint(this.translate(['Stuck? kafka-lab lab hint'])) : '';
+    const help = offersHint ? this.paint.faint(this.translate(['Stuck? {0}', fixedCommand`kafka-lab lab hint`])) : '';
     const footer = [help, this.translate(this.wayOn())].filter((text) => text !== '').join('    ');
     return footer === '' ? this.print('') : this.print('', footer);
   }
@@ -183,7 +184,7 @@ export class ScreenPrinter extends LabPrinter {
   /** Empty if `kafka-lab shell` runs the check by itself. */
   private wayOn(): Phrase {
     const { step, unansweredQuestion } = this.attempt;
-    const command = (verb: string): string => this.paint.good(suggested`kafka-lab lab ${verb}`);
+    const command = (verb: string): string => this.paint.good(this.translate(suggested`kafka-lab lab ${verb}`));
     if (this.hasFurtherPortion) return canOfferShell() ? ['Then read on: {0}', command('status')] : '';
     if (unansweredQuestion) return ['Then see the question: {0}', command('answer')];
     // The prompt does not check a step to which the learner has come back.

@@ -1,3 +1,4 @@
+import { fixedCommand } from '../../../../base/text/phrase';
 import { absolutePath } from '../../../../host/process/commandState';
 import { activeLab, clusterFileIn, labFolder, setActiveLab } from '../../../../storage/locations/clusterPaths';
 import { drillLabId } from '../../../../storage/locations/drillFolder';
@@ -39,7 +40,11 @@ export function importLabOrCluster(context: CliContext, file: string, options: F
   const lab = unpackLab(path, context.home, forceHint(['import'], file, options), (id) => keepResultOf(context, id));
   setActiveLab(context.home, lab);
   writeBrokerLogs(context, clusterFileIn(labFolder(context.home, lab)));
-  return printWrapped(context, ['Loaded the lab {0} with its progress. Continue it with: kafka-lab lab', lab]);
+  return printWrapped(context, [
+    'Loaded the lab {0} with its progress. Continue it with: {1}',
+    lab,
+    fixedCommand`kafka-lab lab`,
+  ]);
 }
 
 function keepResultOf(context: CliContext, id: string): void {

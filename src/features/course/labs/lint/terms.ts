@@ -1,4 +1,4 @@
-import { english, type Message } from '../../../../base/text/phrase';
+import { distinctPhrases, type Message } from '../../../../base/text/phrase';
 import { commandsOf, type Lab, type Part } from '../format/lab';
 import { toolsIn } from '../running/literalCommand';
 
@@ -35,7 +35,7 @@ export function untaughtTerms(lab: Lab, allLabs: readonly LabTerms[]): readonly 
   }));
   const tools = toolsIn(commandsOf({ ...lab, steps }).join('\n')).filter((name) => !taughtTerms.has(name));
   return [
-    ...new Map(termMessages.map((message) => [english(message), message])).values(),
+    ...distinctPhrases(termMessages),
     ...tools.map((name): Message => ['{0} is used before it was taught: no required lab has it in "teaches"', name]),
   ];
 }

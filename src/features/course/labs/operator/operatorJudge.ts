@@ -1,4 +1,4 @@
-import { english } from '../../../../base/text/phrase';
+import { phraseKey } from '../../../../base/text/phrase';
 import { forgetRepairs } from '../../../../storage/files/stepRuns';
 import type { Stuck } from '../attempt/labAdvisor';
 import type { LabAttempt } from '../attempt/labAttempt';
@@ -25,9 +25,9 @@ export class OperatorJudge {
     const isLabCommand = line.text.startsWith('kafka-lab lab');
     const stuck = await advisor.findDamagedFiles(folder, step);
     const remarks = stuck?.files?.map(({ what }) => what) ?? mistypedEdits(attempt);
-    const news = remarks.find((each) => !this.known.includes(english(each)));
+    const news = remarks.find((each) => !this.known.includes(phraseKey(each)));
     const isRepaired = remarks.length < this.known.length;
-    this.known = remarks.map(english);
+    this.known = remarks.map(phraseKey);
     // A learner who looks at the files or repairs them gets no repeated remark.
     const goesOn = !isLabCommand && line.runs.length > 0;
     if (stuck) return goesOn || (news && !isLabCommand) ? { kind: 'harmful', stuck } : { kind: 'nothing' };

@@ -1,4 +1,4 @@
-import { english } from '../../../../base/text/phrase';
+import { phraseKey } from '../../../../base/text/phrase';
 import type { CliContext } from '../../../common/command/context';
 import { Round } from '../round/round';
 import { RoundPrinter } from './printer';
@@ -15,7 +15,7 @@ export class PracticeCoach {
     const printer = await RoundPrinter.of(context, round);
     const verdict = round.judge();
     const changeCount = round.typedCalls.filter(({ changes }) => changes).length;
-    const reason = verdict.reason && `${changeCount} ${verdict.kind} ${english(verdict.reason)}`;
+    const reason = verdict.reason && `${changeCount} ${verdict.kind} ${phraseKey(verdict.reason)}`;
     const isNews = verdict.kind === 'right' || (reason && reason !== this.lastReason);
     this.lastReason = reason;
     context.flush();

@@ -9,7 +9,7 @@ import type { CliContext } from '../../../common/command/context';
 import { forLearner } from '../../../common/command/hints/promptWords';
 import { isAtPrompt } from '../../../common/command/hints/shellOffer';
 import { ShownCommands } from '../../../common/command/hints/shownCommands';
-import { suggested } from '../../../common/command/hints/suggestedCommand';
+import { suggestedLine } from '../../../common/command/hints/suggestedCommand';
 import { userLanguage } from '../../../common/command/language';
 import type { FormatOption } from '../../../common/command/printing/output';
 import { proseColumns } from '../../../common/command/printing/proseColumns';
@@ -58,7 +58,7 @@ export class RoundPrinter {
   }
 
   verb(word: string): string {
-    return this.hasShortWords ? word : suggested`kafka-lab practice ${word}`;
+    return this.hasShortWords ? word : suggestedLine(['kafka-lab', 'practice', word]);
   }
 
   printIntro(): void {

@@ -1,3 +1,4 @@
+import { fixedCommand } from '../../../../base/text/phrase';
 import { unlessFailed } from '../../../../base/unlessFailed';
 import { setActiveLab } from '../../../../storage/locations/clusterPaths';
 import { isPractising } from '../../../../storage/locations/practiceFolder';
@@ -38,7 +39,11 @@ function hintAtReturn(context: CliContext): void {
   else
     printHintLine(
       context.streams,
-      localized(context, ['you are back in lab {0}. Show its step: kafka-lab lab', labName(activity.labId)]),
+      localized(context, [
+        'you are back in lab {0}. Show its step: {1}',
+        labName(activity.labId),
+        fixedCommand`kafka-lab lab`,
+      ]),
     );
 }
 

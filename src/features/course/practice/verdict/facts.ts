@@ -1,5 +1,6 @@
 import { partitionText } from '../../../../base/protocol/topicPartition';
-import type { Message, Phrase } from '../../../../base/text/phrase';
+import type { Sentence } from '../../../../base/text/korean/sentences';
+import type { Phrase } from '../../../../base/text/phrase';
 import { noLeader, type Topic } from '../../../../sim/model/cluster';
 import { hasProcess } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
@@ -69,7 +70,7 @@ function* settings(owner: string, values: Iterable<readonly [string, string]>): 
 }
 
 /** The sentence for each kind of fact, the worst first. It gets the old value, the new one and the name's parts. */
-const sentences: readonly (readonly [name: RegExp, sentence: Message[0], isLasting?: true])[] = [
+const sentences: readonly (readonly [name: RegExp, sentence: Sentence, isLasting?: true])[] = [
   [/^records (\S+) lost$/, '{2} has lost acknowledged records', true],
   [/^topic (\S+)$/, 'the topic {2} was deleted', true],
   [/^group (\S+)$/, 'the group {2} was deleted', true],

@@ -1,11 +1,11 @@
 import { partitionText } from '../../../../../base/protocol/topicPartition';
-import { english, type Phrase } from '../../../../../base/text/phrase';
+import type { Phrase } from '../../../../../base/text/phrase';
 import { effectiveMinIsr, hasActiveLeader, isStepwise } from '../../../../../sim/log/replication';
 import { noLeader, type Partition } from '../../../../../sim/model/cluster';
 import { isIsrTooSmall } from '../../../../../sim/model/partitionHealth';
 import type { StoredCluster } from '../../../../../sim/model/storedCluster';
 import { leadsInOldEpoch } from '../../../../common/findings/staleLeaders';
-import { hangingFollowers } from '../../../../common/obstacles/blockedWrites';
+import { hangingFollowers, hasFewReplicas } from '../../../../common/obstacles/blockedWrites';
 import { causesOf } from '../../diagnosis/causes';
 import { leaderCandidates } from '../../partition/nextLeader';
 import {
@@ -57,7 +57,7 @@ export function commitReason(view: StoredCluster, partition: Partition): Reason 
   const blockersOf = (ids: readonly number[]) => ids.flatMap((id) => ofFollower(view, partition, id));
   if (isIsrTooSmall(isr, minIsr)) {
     const effect: Phrase = ['The ISR of {0} is smaller than min.insync.replicas={1}', name, minIsr];
-    if (replicas.length < minIsr)
+    if (hasFewReplicas(view, partition))
       return blockedBy(effect, [['its replication factor is only {0}', replicas.length]], name);
     const missing = blockersOf(replicas.filter((id) => !isr.includes(id)));
     return blockedBy(effect, firstOf(missing, [['the others are still catching up']]), name);
@@ -83,7 +83,7 @@ export function lateCommitReason(view: StoredCluster, partition: Partition, firs
 
 /** The faults of the replicas that have left the ISR since this offset of the history. */
 export function ofRemovedReplicas(view: StoredCluster, partition: Partition, firstOffset: number): Blockers {
-  return causesOf(view, partition, english)
+  return causesOf(view, partition)
     .explanations.filter(
       ({ outOfSyncId, chain }) => outOfSyncId !== undefined && (chain[0]?.offset ?? -1) >= firstOffset,
     )

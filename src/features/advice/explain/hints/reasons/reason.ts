@@ -1,4 +1,4 @@
-import { andMore, english, joinPhrases, type Phrase } from '../../../../../base/text/phrase';
+import { andMore, distinctPhrases, joinPhrases, type Phrase } from '../../../../../base/text/phrase';
 import { isBroker } from '../../../../../sim/model/liveness';
 import type { ClusterView } from '../../../../../sim/model/turn';
 import { explainCommand } from '../../../../common/command/hints/suggestedCommand';
@@ -9,7 +9,7 @@ export interface Reason {
   /** Whole sentences. */
   readonly text: Phrase;
   /** Undefined if the text says what to do. */
-  readonly command?: string | undefined;
+  readonly command?: Phrase | undefined;
 }
 
 export const reasonText = (reason: Reason | undefined): Phrase | undefined =>
@@ -25,7 +25,7 @@ export const explained = (text: Phrase, subject = ''): Reason => ({
 
 /** An effect with its causes. Undefined if nothing is in the way. */
 export function blockedBy(effect: Phrase, blockers: Blockers, subject = ''): Reason | undefined {
-  const distinct = [...new Map(blockers.map((each) => [english(each), each])).values()];
+  const distinct = distinctPhrases(blockers);
   const named = joinPhrases(distinct.slice(0, maxBlockers));
   if (named === undefined) return undefined;
   const causes = andMore(named, distinct.length - maxBlockers);

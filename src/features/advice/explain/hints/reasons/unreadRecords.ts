@@ -80,7 +80,7 @@ export function noRecordsReason(view: StoredCluster, consumer: ConsumerState, ha
   );
 }
 
-const describeGroup = (view: StoredCluster, group: string): string =>
+const describeGroup = (view: StoredCluster, group: string): Phrase =>
   suggested`kafka-consumer-groups --bootstrap-server ${suggestedServer(view)} --describe --group ${group}`;
 
 function unassignedReason(view: StoredCluster, { group }: ConsumerState, hasEnded: boolean): Reason | undefined {
