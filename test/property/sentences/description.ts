@@ -137,6 +137,7 @@ export const descriptionJudges: Judges = {
     typed.some(({ command }) => command.includes(`--delete --topic ${topic}`)),
   ),
   'the offset of group {0} has a problem': judge([word], ({ now }) => 'offsetProblems' in now.stored),
+  '{0} has got more partitions': judge([word], ({ now }) => 'internalTopicTraps' in now.stored),
   'a fault is active': judge([], ({ now }) => now.stored.faults.length > 0),
   "Kafka's own topics lack replicas": judge([], ({ now }) => now.allPartitions.filter(isInternal).some(lacksReplicas)),
   'the preferred leader does not lead {0}': have((_, each) => each.listedLeader !== each.replicas[0]),

@@ -181,7 +181,7 @@ export const labSentences = {
   '{0} … (write it yourself, or: {1})': '{0} … (직접 작성하세요. 도움: {1})',
   '… (write this command yourself)': '… (명령을 직접 작성하세요)',
   '… (write these {0} commands yourself)': '… (명령 {0}개를 직접 작성하세요)',
-  'Stuck? {0}': '막혔다면: {0}',
+  'Stuck? {0}': '막히면: {0}',
   'The text was still waiting for Enter, so this has not run: {0}':
     'Enter를 기다리던 중이어서 이 명령은 실행되지 않았습니다: {0}',
   "The step's next command:": '이 단계의 다음 명령:',

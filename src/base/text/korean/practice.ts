@@ -44,8 +44,7 @@ export const practiceSentences = {
   'This exercise asks for a change, not for an answer': '이 문제는 답을 적는 것이 아니라 클러스터를 바꾸는 문제입니다',
   'There are no exercises for {0}. The subjects are {1}.': '{0}에 해당하는 연습 문제가 없습니다. 주제는 {1}입니다.',
   'None of these exercises works in {0}': '고른 문제 중 {0}에서 풀 수 있는 것이 없습니다',
-  '{0} is closed during practice. To leave: kafka-lab practice quit':
-    '연습 중에는 {0} 명령을 쓸 수 없습니다. 나가기: kafka-lab practice quit',
+  '{0} is closed during practice. To leave: {1}': '연습 중에는 {0} 명령을 쓸 수 없습니다. 나가기: {1}',
   'During practice, only the tools of Kafka show the cluster. {0}':
     '연습 중에는 Kafka 도구로만 클러스터를 볼 수 있습니다. {0}',
 

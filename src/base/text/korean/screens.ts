@@ -112,8 +112,9 @@ export const screenSentences = {
   'an open transaction stops consumers with read_committed': '열린 트랜잭션 때문에 read_committed 컨슈머가 멈춤',
   '{0} && {1}': '{0} && {1}',
   '{0} > {1}': '{0} > {1}',
-  'Stuck? Type {0}': '막혔다면: {0}',
+  'Stuck? Type {0}': '막히면: {0}',
   'Still stuck? Type {0}': '아직 막혀 있으면: {0}',
   'Done? {0}': '다 했으면: {0}',
   'Done? Type {0}': '다 했으면: {0}',
+  '{0} has got more partitions': '{0} 토픽의 파티션 수 늘어남',
 } as const;

@@ -243,8 +243,7 @@ export const siteSentences = {
   'Next exercise': '다음 문제',
   'Finish the round': '연습 마치기',
   'Skip the exercise': '문제 건너뛰기',
-  'A round of practice is running. Leave it first: kafka-lab practice quit':
-    '연습이 진행 중입니다. 먼저 연습을 멈추세요: kafka-lab practice quit',
+  'A round of practice is running. Leave it first: {0}': '연습이 진행 중입니다. 먼저 연습을 멈추세요: {0}',
   'Run the fix': '복구 명령 실행',
   'Close the result': '결과 닫기',
   'Your changes in this step are taken back.': '이 단계에서 바꾼 내용이 취소됩니다.',

@@ -90,7 +90,7 @@ export function roundActivity(home: string): Activity {
     refusalOf: (names) =>
       isOpenInRound(names)
         ? undefined
-        : ['{0} is closed during practice. To leave: kafka-lab practice quit', names.join(' ')],
-    leaveFirst: ['A round of practice is running. Leave it first: kafka-lab practice quit'],
+        : ['{0} is closed during practice. To leave: {1}', names.join(' '), fixedCommand`kafka-lab practice quit`],
+    leaveFirst: ['A round of practice is running. Leave it first: {0}', fixedCommand`kafka-lab practice quit`],
   };
 }

@@ -8,7 +8,7 @@ import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { offsetsTopic } from '../../../sim/model/topicNames';
 import { lastingFaults } from '../../common/command/cluster/lastingFaults';
 import { byPartitionName } from '../../common/command/cluster/partitionKeys';
-import { creationProblems } from '../../common/findings/internalTopics';
+import { creationProblems, internalTopicTraps } from '../../common/findings/internalTopics';
 import { offsetProblems } from '../../common/findings/offsetProblems';
 import { nodeObstacle } from '../../common/obstacles/nodeObstacles';
 import type { AlikePartitions, EffectGroup, Scope, SomePartitions } from './description';
@@ -183,6 +183,8 @@ function mildTrouble(view: StoredCluster, { partitions, internal, scope }: Facts
   if (deleting) return other(['the deletion of {0} has not ended', deleting.name]);
   const offset = offsetProblems(view).find(({ topic }) => scope.hasTopic(topic));
   if (offset) return other(['the offset of group {0} has a problem', offset.group]);
+  const grown = [...internalTopicTraps(view, false)].find(({ kind }) => kind === 'grown');
+  if (grown) return other(['{0} has got more partitions', grown.topic]);
   if (hasOpenTransaction(view, partitions)) return other(['an open transaction stops consumers with read_committed']);
   if (lastingFaults(view).length > 0) return other(['a fault is active']);
   if (internal.length > 0) return other(["Kafka's own topics lack replicas"]);

@@ -221,7 +221,7 @@ test('a topic that shares its name with a term is explained too', async () => {
   const { run } = await clusterWith('1');
   await run(`kafka-topics ${servers} --create --topic leader --replica-assignment 1`);
   expect(await run('explain leader')).toMatch(/^Leader .* Topic leader: 1 partition/);
-  expect(await run('explain topic leader')).toMatch(/^Every partition of leader/);
+  expect(await run('explain topic leader')).toMatch(/^leader-0 is healthy/);
 });
 
 test('the ledger says why acks=1 lost nothing, and its advice shows a loss', async () => {

@@ -3,7 +3,18 @@
 import { type Hearing, type Judges, judge, partOfValue } from '../judge';
 import { idsIn, type Partition } from '../moment';
 import { runs } from '../trials';
-import { counted, listOf, number, numbers, otherSentence, partitionList, partitions, textLike, word } from '../values';
+import {
+  command,
+  counted,
+  listOf,
+  number,
+  numbers,
+  otherSentence,
+  partitionList,
+  partitions,
+  textLike,
+  word,
+} from '../values';
 
 /** Those of the page's topic, or else all. */
 function partitionsOf({ now, lines }: Hearing): readonly Partition[] {
@@ -72,5 +83,5 @@ export const overviewJudges: Judges = {
       return (await stopped.write(name!)) !== 'confirmed' && [id, null].includes(stopped.partition(name!).listedLeader);
     },
   ),
-  'Take it back: {0}': judge([], async ({ now }) => (await now.after('kafka-lab undo')).result.exitCode === 0),
+  'Take it back: {0}': judge([command], async ({ now }) => (await now.after('kafka-lab undo')).result.exitCode === 0),
 };

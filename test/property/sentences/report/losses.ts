@@ -48,7 +48,7 @@ export const lossJudges: Judges = {
   'No longer lost: {0} of {1}.': judge([counted('record'), partitions], async ({ before, now }, count, place) =>
     are(await lostBeyond(before, now), count, place),
   ),
-  'Take it back: {0}': judge([], async ({ before, now }) => {
+  'Take it back: {0}': judge([command], async ({ before, now }) => {
     const undone = await now.after('kafka-lab undo');
     return undone.result.exitCode === 0 && (await lostBeyond(undone, before)).length === 0;
   }),
