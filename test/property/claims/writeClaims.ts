@@ -1,5 +1,5 @@
 // Claims about writes, about the ISR, and about moves.
-import { unreachableBroker } from '../../../src/features/advice/explain/cluster/broker';
+import { unreachableBroker } from '../../../src/features/views/description/reach';
 import { type PartitionHearing, runRepair } from './hearing';
 
 export async function judgeWrite({ cluster, answer, status, expect, skip }: PartitionHearing): Promise<void> {
