@@ -3,7 +3,6 @@ import { jsonValueOf } from '../../../base/schemas';
 import { storedWords } from '../../../base/secrets/storedWords';
 import type { CommandOutcome, Problem } from '../../../base/text/commandOutcome';
 import { shellQuote, shellText } from '../../../base/text/shell';
-import { hasName } from '../../../host/box/borrowedFolder';
 import { currentHost, fileSystem } from '../../../host/host';
 import { basename, join } from '../../../host/paths';
 import { currentCommand, innerCommandState, runWithState } from '../../../host/process/commandState';
@@ -67,11 +66,16 @@ export const inBash: ScriptShell = async (context, script, { scratch }) => {
   const state = innerCommandState({ folder: scratch, environment, ownsProcess: false });
   const readProblem = () => runWithState(state, () => currentClusterProblem(context.streams.output));
   verdict.endScript(run.exitCode, { clusterProblem: run.exitCode === 0 ? undefined : readProblem() });
-  const sourceLines =
-    `${script.setUp?.text ?? ''}\n${script.text}`.match(/^(?:[^#\n]*[\s;&|({])?(?:\.|source)\s.*/gm) ?? [];
-  const hasSourced = (path: string) => sourceLines.some((line) => hasName(line, basename(path)));
-  return { verdict, output, notes: [], notesForFailure: [], usedFiles: [], hasSourced };
+  return { verdict, output, notes: [], notesForFailure: [], usedFiles: [], sourcedFiles: sourcedFilesOf(script) };
 };
+
+/** bash does not tell us, so the text must. A variable before a path is taken for the script's folder. */
+function sourcedFilesOf({ text, setUp, folder }: TestScript): readonly string[] {
+  const commands = `${setUp?.text ?? ''}\n${text}`.matchAll(
+    /^(?:[^#\n]*[\s;&|({])?(?:\.|source)\s.*?(?<![$\w])((?:[\w.-]+\/)*[\w.-]+\.sh)\b/gm,
+  );
+  return Array.from(commands, ([, path]) => join(folder!, path!));
+}
 
 /** Only the permission to start real programs is meant for the script too. */
 function withoutUsersSettings(): Record<string, string | undefined> {

@@ -95,7 +95,7 @@ export const inBuiltInShell: ScriptShell = async (context, script, { scratch, ke
     notes: watcher.notes,
     notesForFailure: watcher.notesForFailure,
     usedFiles: borrowed?.copiedFiles ?? [],
-    hasSourced: (path) => watcher.sourcedFiles.has(path),
+    sourcedFiles: [...watcher.sourcedFiles],
   };
 };
 

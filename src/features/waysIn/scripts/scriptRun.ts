@@ -47,8 +47,8 @@ export interface ScriptEnd {
   readonly notesForFailure: readonly Phrase[];
   /** The user's files that the script has used. */
   readonly usedFiles: readonly string[];
-  /** Whether the script has read the file at this absolute path with `.`. */
-  readonly hasSourced: (path: string) => boolean;
+  /** The absolute paths of the user's files that the script has read with `.`. */
+  readonly sourcedFiles: readonly string[];
 }
 
 /** The temporary folder of a script. */

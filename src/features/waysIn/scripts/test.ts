@@ -9,7 +9,7 @@ import { dirname } from '../../../host/paths';
 import { absolutePath, currentCommand } from '../../../host/process/commandState';
 import { stopwatchMs } from '../../../host/process/wallClock';
 import { fileBytes } from '../../common/command/arguments/fileBytes';
-import { writeOutput } from '../../common/command/arguments/outputFile';
+import { writeOutput, writeUserFile } from '../../common/command/arguments/outputFile';
 import { CheckFailed, type CliContext, CliRefusal, CliUsageError } from '../../common/command/context';
 import { requireInstalledTool } from '../../common/command/installedTool';
 import { localized, userLanguage } from '../../common/command/language';
@@ -55,7 +55,7 @@ export async function runTests(context: CliContext, paths: readonly string[], op
   const pending: TimedResult[] = [];
   const finished = new Map<TimedResult, TestResult>();
   const finish = (result: TimedResult) => {
-    finished.set(result, saved(result));
+    finished.set(result, saved(context, result));
     printer?.printResult(finished.get(result)!);
     context.flush();
   };
@@ -71,7 +71,7 @@ export async function runTests(context: CliContext, paths: readonly string[], op
     if (!result.hasNoCalls) finish(result);
   }
   const isSourced = (path: string) =>
-    pending.some((other) => other.path !== path && other.hasSourced?.(absolutePath(path)));
+    pending.some((other) => other.path !== path && other.sourcedFiles?.includes(absolutePath(path)));
   const helpers = pending.filter(({ path, hasNoCalls }) => hasNoCalls && isSourced(path));
   // Files that read only each other still need a result.
   for (const result of pending)
@@ -146,9 +146,9 @@ async function testFile(
   return { ...result, realMs: stopwatchMs() - startMs };
 }
 
-function saved({ save, hasSourced, ...result }: TimedResult): TestResult {
+function saved(context: CliContext, { newGolden, sourcedFiles, ...result }: TimedResult): TestResult {
   try {
-    save?.();
+    if (newGolden) writeUserFile(context, result.golden!, newGolden, 'kafka-lab');
     return result;
   } catch (error) {
     return { ...result, isUpdated: false, failure: failureOf(error) };

@@ -6,7 +6,6 @@ import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../sim/model/topicNames';
 import { parseStoredPlan } from '../../../storage/files/createCluster';
 import { fileBytes } from '../../common/command/arguments/fileBytes';
-import { writeUserFile } from '../../common/command/arguments/outputFile';
 import type { CliContext } from '../../common/command/context';
 import { errorsHeading, type Golden, goldenBytes, goldenFileOf, outputText, readGolden } from './goldenFile';
 import { inBash } from './inBash';
@@ -45,7 +44,7 @@ export async function testOneScript(context: CliContext, path: string, options: 
   for (const seed of seeds) {
     reportProgress(seed);
     const end = await runScript(context, { ...script, seed }, isInBash ? inBash : inBuiltInShell, factsOf);
-    const { verdict, hasSourced } = end;
+    const { verdict, sourcedFiles } = end;
     const errors = verdict.errors.map((error) => ({ ...error, isExpected: expectedErrors.includes(error.name) }));
     const unexpected = update ? undefined : errors.find(({ isExpected }) => !isExpected);
     const notes = notesOf(end, script, (unexpected ?? verdict.failure) !== undefined);
@@ -57,7 +56,7 @@ export async function testOneScript(context: CliContext, path: string, options: 
       seed,
       errors,
       notes,
-      hasSourced,
+      sourcedFiles,
       hasNoCalls: !verdict.hasCalledUs,
     };
     if (verdict.failure)
@@ -74,7 +73,7 @@ export async function testOneScript(context: CliContext, path: string, options: 
         ...result,
         golden,
         isUpdated: true,
-        save: () => writeUserFile(context, golden, goldenBytes(actual), 'kafka-lab'),
+        newGolden: goldenBytes(actual),
       };
     return {
       ...result,

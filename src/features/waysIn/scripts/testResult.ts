@@ -37,8 +37,8 @@ export interface TestResult {
 
 /** A result before anything is written, so that the file can still turn out to be no test. */
 export interface PendingResult extends Omit<TestResult, 'realMs'> {
-  /** Writes the golden file. */
-  readonly save?: () => void;
+  /** What `--update` will write into `golden`. */
+  readonly newGolden?: Uint8Array;
   /** See `ScriptEnd`. */
-  readonly hasSourced?: (path: string) => boolean;
+  readonly sourcedFiles?: readonly string[];
 }

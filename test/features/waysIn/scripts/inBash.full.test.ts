@@ -41,6 +41,14 @@ test.each([
 
 testSetUp('--shell');
 
+test.each(['. ./lib.sh', 'source "$(dirname "$0")/lib.sh"', 'D=.; . $D/lib.sh'])(
+  'with --shell, the file of %s is no test',
+  async (line) => {
+    const project = new Project({ 'lib.sh': 'A=1', 'a.sh': line });
+    expect(await project.test('lib.sh a.sh --shell')).toMatchObject([{ file: 'a.sh', passed: true }]);
+  },
+);
+
 test('with --shell and a compose file, an inner script does not run the set-up again', async () => {
   const project = new Project({
     'c.yml': 'services:\n  k:\n    image: apache/kafka:4.1.0\n    container_name: k\n    ports: ["9092:9092"]\n',

@@ -132,7 +132,7 @@ describe('a tool', () => {
       'kafka-console-consumer: UnknownTopicOrPartitionException',
     ],
     [
-      `kafka-lab init --brokers 1 --broker-config offsets.topic.replication.factor=3; timeout 20 ${consumer}`,
+      `kafka-lab init --brokers 2 --broker-config offsets.topic.replication.factor=3; timeout 20 ${consumer}`,
       'kafka-console-consumer: CoordinatorNotAvailableException',
     ],
     ['kafka-topics', 'kafka-topics: InvalidArguments'],

@@ -48,14 +48,13 @@ function obstacleOfConsumer(
   const subscription = trace.consumer?.().subscription;
   const requests = trace.all.filter((entry) => entry.kind === 'exchange').map(({ apiKey }) => apiKey);
   if (!subscription || !view || requests.includes('Fetch')) return undefined;
-  const missing = namedTopicsOf(subscription).find((topic) => !view.topic(topic));
-  if (missing !== undefined)
-    return ['UnknownTopicOrPartitionException', ['It has read nothing, because there is no topic {0}.', missing]];
   const lacksCoordinator =
     requests.includes('FindCoordinator') && requests.every((name) => name === 'FindCoordinator' || name === 'Metadata');
   if (lacksCoordinator && trace.lacksAnswer)
     return ['CoordinatorNotAvailableException', ['It has read nothing, because its group has no coordinator.']];
-  return undefined;
+  const missing = namedTopicsOf(subscription).find((topic) => !view.topic(topic));
+  if (missing === undefined) return undefined;
+  return ['UnknownTopicOrPartitionException', ['It has read nothing, because there is no topic {0}.', missing]];
 }
 
 function namedTopicsOf(subscription: Subscription): readonly string[] {
