@@ -2,6 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
+import { mayHaveSecret } from '../../src/features/common/command/arguments/secretLines';
 import { framed } from '../../src/features/course/share/linkText';
 import { ShellHistory } from '../../src/storage/files/shellHistory';
 import { helps } from '../cli/helpTexts';
@@ -22,9 +23,10 @@ class CarelessUser extends User {
     this.planter = new Planter(this, this.markers, isLong ? 1 : stride);
   }
 
-  /** Like the history of bash, this file has the lines as they were typed. No command may copy it. */
+  /** The history may have a secret that looks like any other word. No command may copy it. */
   typeIntoShell(): void {
-    new ShellHistory(join(this.folder, '.kafka-lab')).add(`echo ${this.markers.next('the history of the shell')}`);
+    const history = new ShellHistory(join(this.folder, '.kafka-lab'), mayHaveSecret);
+    history.add(`echo ${this.markers.next('the history of the shell')}`);
   }
 
   /** Runs commands that write into files named out.*, and searches those, the output, and the cluster's folder. */
@@ -38,7 +40,7 @@ class CarelessUser extends User {
       expect.soft(exitCode, `${command}: ${stderr}`).toBe(0);
       search(command, stdout);
     }
-    for (const name of this.files().filter((each) => /^(?:out\.|\.kafka-lab)/.test(each))) {
+    for (const name of this.files().filter((each) => /^(?:out\.|\.kafka-lab)(?!.shell-history$)/.test(each))) {
       const path = join(this.folder, name);
       if (statSync(path).isFile()) search(name, readFileSync(path));
     }
