@@ -29,7 +29,9 @@ test.each([
 });
 
 const total = newTally();
-const labs = originals.map((name) => Number.parseInt(name, 10)).filter((lab) => isLong || [1, 6, 7, 9, 19, 21].includes(lab));
+const labs = originals
+  .map((name) => Number.parseInt(name, 10))
+  .filter((lab) => isLong || [1, 6, 7, 9, 19, 21].includes(lab));
 
 test.each(labs)(
   `lab %i passes no harmful way, and every harmless one (seed ${seed})`,

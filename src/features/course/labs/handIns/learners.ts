@@ -18,8 +18,10 @@ export interface LearnerResult extends HandInResult {
   readonly drillsPassed: number;
   /** The mean of the exams. */
   readonly examScore: number | null;
-  /** Numbers of exercises. Null if no hand-in has the state of practice. */
-  /** An exercise is known if its last try was right, and learned if it no longer returns. */
+  /**
+   * Numbers of exercises. One is known if its last try was right, and learned if it no longer returns. Null if no
+   * hand-in has the state of practice.
+   */
   readonly practice: Readonly<Record<'tried' | 'known' | 'due' | 'learned', number>> | null;
 }
 
