@@ -95,7 +95,7 @@ describe('in a test', () => {
     [`${stop}; ${start}`, false],
     [`${stop}; sleep 2.4; ${start}`, false],
     [`${stop}; sleep 2.5; ${start}`, true],
-    [`${stop}; ${waitForProcess}; ${start}`, true],
+    [`${stop}; ${waitForProcess.replace('kafka.Kafka', 'server-1')}; ${start}`, true],
     [`${stop}; ${start}; sleep 3; ${start}`, true],
     [`SIGNAL=KILL ${stop}; ${start}`, true],
     [`${stop}; kafka-lab broker kill 1; ${start}`, true],
