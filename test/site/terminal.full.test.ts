@@ -31,6 +31,18 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
     expect(text.split('\n').length).toBeLessThan(await terminal.screen.locator('.xterm-rows > *').count());
   });
 
+  test('on a laptop, the answer of explain and its reason stay in view', async () => {
+    const size = page.viewportSize()!;
+    await page.setViewportSize({ width: 1366, height: 657 });
+    await terminal.run(`kafka-topics ${server} --create --topic t --replica-assignment 1:2`);
+    await terminal.run('kafka-lab broker stop 2; kafka-lab produce t a b; kafka-lab broker stop 1');
+    await terminal.run('kafka-lab broker start 2; clear');
+    await terminal.run('kafka-lab explain');
+    const visible = () => terminal.screen.locator('.xterm-rows').innerText();
+    await expect.poll(visible).toMatch(/t-0\shas\sno\sleader.*Broker\s1.*kafka-lab\sbroker\sstart\s1/s);
+    await page.setViewportSize(size);
+  });
+
   test('in a lab, status keeps what the guide may ask about', async () => {
     await terminal.run('kafka-lab lab start 2');
     expect(await terminal.run('kafka-lab status')).toMatch(/^Broker +Address.*^Kafka .*controller \d/ms);
