@@ -100,7 +100,7 @@ describe('a wrong address', () => {
       'Brokers get a wrong address for broker 3: it advertises kafak-3',
     );
     expect(await outputOf('kafka-lab explain orders-0')).toMatch(
-      /only 1 of 3 replicas in sync.*Why Broker 3 has a wrong address: it advertises kafak-3:29092/,
+      /orders-0 is under-replicated.*Why Broker 3 has a wrong address: it advertises kafak-3:29092/,
     );
     await prepare(restart(advertise('kafka-3')), 'kafka-lab settle');
     expect((await shell.run("kafka-lab assert 'orders-0 isr 1,2,3' && kafka-lab verify")).exitCode).toBe(0);

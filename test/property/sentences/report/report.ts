@@ -71,7 +71,9 @@ async function faultsOf(court: Court, scene: Scene): Promise<string[]> {
   const lines = linesOf(rows);
   // A quoted event is true to `kafka-lab events`, or else no judge knows it.
   const events = await scene.now.eventsSince(scene.before);
-  const quotations = events.map(({ subject, what }) => `${subject}: ${what}.`.toLowerCase());
+  const quotations = events.map(({ subject, what }) =>
+    `${subject}: ${what.replace('frozen', 'paused')}.`.toLowerCase(),
+  );
   const statements = lines
     .filter((line) => !quotations.includes(line.toLowerCase()))
     .map((line): Statement => {
