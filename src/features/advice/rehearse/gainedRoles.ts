@@ -1,5 +1,7 @@
 import { firstNames, type Phrase } from '../../../base/text/phrase';
-import { topicConfigDescriber } from '../../../sim/cluster/configs/describeTopicConfigs';
+import { effectiveConfigs } from '../../../sim/cluster/configs/brokerConfigState';
+import type { ConfigTexts } from '../../../sim/cluster/configs/configValue';
+import { topicDefaults } from '../../../sim/cluster/configs/topicDefaults';
 import { brokerConfigState, catalogOf } from '../../../sim/cluster/nodeConfigs';
 import { isBroker } from '../../../sim/model/liveness';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
@@ -20,12 +22,11 @@ export interface GainedRole {
 const maxNamedSettings = 5;
 
 /** For each broker, the settings that it gives to a topic without its own. Undefined if all brokers agree. */
-function differingDefaults(view: ClusterView): ReadonlyMap<number, ReadonlyMap<string, string | null>> | undefined {
-  const brokers = view.nodes().filter(isBroker);
-  const defaults = brokers.map((node) => {
-    const entries = topicConfigDescriber(catalogOf(view), brokerConfigState(view, node))(new Map());
-    return [node.id, new Map(entries.map(({ name, value }) => [name, value]))] as const;
-  });
+function differingDefaults(view: ClusterView): ReadonlyMap<number, ConfigTexts> | undefined {
+  const defaults = view
+    .nodes()
+    .filter(isBroker)
+    .map((node) => [node.id, topicDefaults(catalogOf(view), effectiveConfigs(brokerConfigState(view, node)))] as const);
   const variants = new Set(defaults.map(([, values]) => JSON.stringify([...values])));
   return variants.size > 1 ? new Map(defaults) : undefined;
 }
