@@ -67,7 +67,8 @@ export class TestPrinter {
     if (text === '' && kind === 'text') context.out('');
     else if (kind === 'diff') printCode(context, differenceLine(text, paint));
     else if (kind === 'command')
-      for (const row of wrapCommand(withoutTabs(text), width)) printCode(context, indent + row);
+      for (const [at, row] of wrapCommand(withoutTabs(text), width - indent.length).entries())
+        printCode(context, indent.repeat(at === 0 ? 1 : 2) + row);
     else if (kind === 'output') printCode(context, indent + withoutTabs(text));
     else
       for (const row of fitLine(withoutTabs(text), Number.isFinite(width) ? width : undefined))
