@@ -26,7 +26,7 @@ const otherLanguages = {
   'docs/guide/real-cluster.ko.md': 'sh', // the same commands
   'docs/guide/testing.md': 'bash', // this file
   'docs/guide/testing.ko.md': 'bash', // the same code
-  'docs/guide/scripts.md': 'sh', // shellTests.test.ts
+  'docs/guide/scripts.md': 'sh', // shellTests.full.test.ts
   'docs/guide/scripts.ko.md': 'sh', // the same code
   'docs/guide/clients.md': 'js', // this file
 };
