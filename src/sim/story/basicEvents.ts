@@ -1,4 +1,4 @@
-import { nodePhrase, type Phrase, phraseKey } from '../../base/text/phrase';
+import { english, nodePhrase, type Phrase } from '../../base/text/phrase';
 import type { EventKind } from '../model/event';
 import type { StoryEvent } from './event';
 import type { StoryFacts } from './facts';
@@ -14,7 +14,7 @@ export function basicEvent(kind: EventKind, subject: Phrase, what: Phrase, group
 
 /** An event about a whole topic, not about one of its partitions. */
 export function topicEvent(topic: string, what: Phrase): StoryEvent {
-  return { ...basicEvent('topic', ['topic {0}', topic], what, phraseKey(what)), topic };
+  return { ...basicEvent('topic', ['topic {0}', topic], what, groupKeyOf(what)), topic };
 }
 
 /** An event about a node. `facts` is the cluster's state before the record that the event describes. */
@@ -32,3 +32,6 @@ export function brokersPhrase(ids: readonly number[]): Phrase {
   if (ids.length === 0) return ['nobody'];
   return [ids.length === 1 ? 'broker {0}' : 'brokers {0}', ids.join(', ')];
 }
+
+/** The `groupKey` of events that say the same. Files store it, and `verify` compares it, so its form must not change. */
+export const groupKeyOf = (what: Phrase): string => english(what);

@@ -1,10 +1,10 @@
-import { countPhrase, nodePhrase, type Phrase, phraseKey } from '../../base/text/phrase';
+import { countPhrase, nodePhrase, type Phrase } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
 import type { ProcessState } from '../model/cluster';
 import { ignoredRecords } from '../model/ignoredRecords';
 import { missedLeader } from '../model/ledger';
 import type { RecordOf, RecordReaders } from '../model/records';
-import { basicEvent, nodeEvent, nodeOf, topicEvent } from './basicEvents';
+import { basicEvent, groupKeyOf, nodeEvent, nodeOf, topicEvent } from './basicEvents';
 import type { StoryEvent } from './event';
 import type { StoryFacts } from './facts';
 import { faultEvent } from './faultStory';
@@ -58,7 +58,7 @@ export const eventBuilders: RecordReaders<[StoryFacts], Iterable<StoryEvent>> = 
     const what: Phrase = byHand
       ? ['no longer registered: its znode was deleted by hand']
       : [hasExpired ? 'no longer registered: its session expired' : 'no longer registered'];
-    yield nodeEvent('session', facts, brokerId, what, phraseKey(what));
+    yield nodeEvent('session', facts, brokerId, what, groupKeyOf(what));
   },
   *BrokerRegistrationChangeRecord({ brokerId, fenced, inControlledShutdown }, facts) {
     if (inControlledShutdown)
@@ -112,10 +112,10 @@ export const eventBuilders: RecordReaders<[StoryFacts], Iterable<StoryEvent>> = 
     const what: Phrase = unused ? ['{0} (stored, but brokers do not use this value)', change] : change;
     if (resourceType === 'topic') yield { ...topicEvent(resourceName, what), kind: 'config' };
     else if (resourceType === 'broker' && resourceName !== '')
-      yield nodeEvent('config', facts, Number(resourceName), what, phraseKey(what));
+      yield nodeEvent('config', facts, Number(resourceName), what, groupKeyOf(what));
     else {
       const subject: Phrase = resourceType === 'broker' ? ['all brokers'] : `${resourceType} ${resourceName}`;
-      yield basicEvent('config', subject, what, phraseKey(what));
+      yield basicEvent('config', subject, what, groupKeyOf(what));
     }
   },
   *ClearElrRecord({ topicName }) {

@@ -1,7 +1,7 @@
-import { countPhrase, joinPhrases, type Phrase, phraseKey } from '../../base/text/phrase';
+import { countPhrase, joinPhrases, type Phrase } from '../../base/text/phrase';
 import { noLeader } from '../model/cluster';
 import { type ClusterRecord, type PartitionRecord, type RecordType, readRecord } from '../model/records';
-import { basicEvent, nodeEvent, topicEvent } from './basicEvents';
+import { basicEvent, groupKeyOf, nodeEvent, topicEvent } from './basicEvents';
 import { ControlRequests } from './controlRequests';
 import type { StoryEvent } from './event';
 import { eventBuilders } from './eventBuilders';
@@ -129,7 +129,7 @@ export class Story {
   private reportRequests(what: Phrase | undefined, offset: number): void {
     const sender = what === undefined ? undefined : this.requests?.controllerId;
     if (what === undefined || sender === undefined || this.isCreation || !this.facts.hasControlRequests()) return;
-    this.onEvent(nodeEvent('controller', this.facts, sender, what, /* groupKey */ phraseKey(what)), offset, offset);
+    this.onEvent(nodeEvent('controller', this.facts, sender, what, /* groupKey */ groupKeyOf(what)), offset, offset);
   }
 }
 

@@ -1,11 +1,11 @@
-import { joinPhrases, type Phrase, phraseKey } from '../../base/text/phrase';
+import { joinPhrases, type Phrase } from '../../base/text/phrase';
 import type { SecurityRecordReaders } from '../model/records';
-import { basicEvent } from './basicEvents';
+import { basicEvent, groupKeyOf } from './basicEvents';
 import type { StoryEvent } from './event';
 
 /** One event that says `what` happened to `subject`. Events with the same `groupKey` may be shown as one group. */
 function userEvents(subject: Phrase, what: Phrase): readonly StoryEvent[] {
-  const groupKey = phraseKey(what);
+  const groupKey = groupKeyOf(what);
   return [basicEvent('config', subject, what, groupKey)];
 }
 
