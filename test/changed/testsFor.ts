@@ -54,6 +54,7 @@ export const testsWithoutFolder: Readonly<Record<string, readonly string[]>> = {
   'src/features/operations/produce': ['test/sim/scenarios', 'test/cli/messages'],
   'src/features/operations/snapshots/': ['test/process/keptClusters', 'test/features/waysIn/api/api'],
   'src/features/operations/undo': ['test/property/undo', 'test/cli/messages'],
+  'src/features/views/description/': ['test/features/views/', 'test/features/advice/explain/scenarios'],
   'src/features/views/events': ['test/features/views/events', 'test/cli/messages'],
   'src/features/views/logs': ['test/sim/nodeLogs/'],
   'src/features/views/metadata': ['test/process/metadataLog', 'test/sim/cluster/kraft/'],
@@ -70,6 +71,8 @@ export const testsWithoutFolder: Readonly<Record<string, readonly string[]>> = {
   'src/entry/runCli': ['test/cli/', 'test/released/'],
   'src/entry/runOnCopy': ['test/features/advice/slips/'],
   'src/entry/runTool.ts': ['test/kafka/', 'test/conformance/', 'test/released/'],
+  'src/entry/runToolInTest': ['test/features/waysIn/scripts/'],
+  'src/entry/withOutcome': ['test/features/waysIn/scripts/'],
   'src/entry/runToolWithHint': [
     'test/features/advice/explain/hints/',
     'test/features/advice/explain/terminal',

@@ -38,7 +38,7 @@ describe.skipIf(!browserPath)('the terminal in Chromium', () => {
     await terminal.run('kafka-lab broker stop 2; kafka-lab produce t a b; kafka-lab broker stop 1');
     await terminal.run('kafka-lab broker start 2; clear');
     await terminal.run('kafka-lab explain');
-    const visible = () => terminal.screen.locator('.xterm-rows').innerText();
+    const visible = async () => (await terminal.screen.locator('.xterm-rows > div').allTextContents()).join('\n');
     await expect.poll(visible).toMatch(/t-0\shas\sno\sleader.*Broker\s1.*kafka-lab\sbroker\sstart\s1/s);
     await page.setViewportSize(size);
   });
