@@ -77,6 +77,14 @@ function layoutOf(db: Database.Database): unknown {
   ]);
 }
 
+/** The `status` of version 1 listed the troubled partitions of a topic first. */
+function inPresentOrder<Output extends { kind: string; data: { partitions: { partition: number }[] } }>(
+  output: Output,
+) {
+  if (output.kind === 'status') output.data.partitions.sort((a, b) => a.partition - b.partition);
+  return output;
+}
+
 describe.each(oldFiles)('a file of version %i (%s)', (version, name) => {
   const folder = mkdtempSync(join(tmpdir(), 'kafka-lab-test-'));
   const path = join(folder, 'cluster.db');
@@ -109,7 +117,7 @@ describe.each(oldFiles)('a file of version %i (%s)', (version, name) => {
       // A stored command line names the temporary folder in which the file was created.
       const printed = stdout.replaceAll(sandbox.home, 'HOME').replace(/\/tmp\/tmp\.\w+/g, 'HOME');
       if (command.endsWith('--format json'))
-        expect(JSON.parse(printed), command).toMatchObject(JSON.parse(lines.join('')));
+        expect(JSON.parse(printed), command).toMatchObject(inPresentOrder(JSON.parse(lines.join(''))));
       else expect(printed.trimEnd(), command).toBe(lines.join('\n'));
       expect(stderr).toBe('');
     }
