@@ -439,7 +439,8 @@ export class LabPrinter {
   }
 
   protected commandLines(written: string): readonly string[] {
-    const command = hasLabSleep(this.attempt.lab) ? written : withClockAdvance(written);
+    // At a prompt, the translator gives the command's short word.
+    const command = this.translate(hasLabSleep(this.attempt.lab) ? written : withClockAdvance(written));
     const line = this.shown.forWindows(command);
     if (line === undefined) return bashLines(command, this.columns, this.paint);
     return [`${codeIndent}${this.paint.good('$')} ${line}`];

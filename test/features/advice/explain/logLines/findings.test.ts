@@ -21,7 +21,7 @@ async function cluster(...commands: readonly string[]) {
       const finding = findingFor(view, finder, line);
       if (!finding?.symptom) return finding?.sentences.map(english).join(' ');
       const { kind, subject, topic } = finding.symptom;
-      expect(finding.command).toBe(subject ? `kafka-lab explain ${subject}` : 'kafka-lab status');
+      expect(english(finding.command!)).toBe(subject ? `kafka-lab explain ${subject}` : 'kafka-lab status');
       return `${kind} ${subject || topic || 'cluster'}`;
     };
     expect(read((view) => rows.map(([finder, line]) => [finder, line, summary(view, finder, line)]))).toEqual(rows);

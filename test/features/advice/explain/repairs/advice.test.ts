@@ -43,7 +43,7 @@ test('fault pause says that a paused broker is paused, not that it does not run'
 
 test("the shell's history file does not grow without end over many short runs", () => {
   for (let run = 0; run < 5; run++) {
-    const history = new ShellHistory(sandbox.home);
+    const history = new ShellHistory(sandbox.home, () => false);
     for (let line = 0; line < 500; line++) history.add(`line ${run} ${line}`);
   }
   expect(readFileSync(join(sandbox.home, 'shell-history'), 'utf8').split('\n').length).toBeLessThan(2003);
