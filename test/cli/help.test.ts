@@ -91,7 +91,7 @@ describe('the options in README and docs', () => {
   const optionsInHelp = (name: string) => [...(helps.get(name) ?? '').matchAll(/--[a-z-]+/g)].map(([option]) => option);
   const documentedOptions = texts.flatMap((text) =>
     [...text.matchAll(/kafka-lab ([a-z]+)((?: [^\n`&|#]*)?)/g)].flatMap(([, name, words]) =>
-      [...words!.matchAll(/--[a-z-]+/g)].map(([option]) => [name!, option] as const),
+      [...words!.matchAll(/--[a-z][a-z-]*/g)].map(([option]) => [name!, option] as const),
     ),
   );
 

@@ -33,5 +33,5 @@ export function brokersPhrase(ids: readonly number[]): Phrase {
   return [ids.length === 1 ? 'broker {0}' : 'brokers {0}', ids.join(', ')];
 }
 
-/** The `groupKey` of events that say the same. Files store it, and `verify` compares it, so its form must not change. */
+/** The `groupKey` of events that say the same. Files store it and `verify` compares it, so it must keep its form. */
 export const groupKeyOf = (what: Phrase): string => english(what);
