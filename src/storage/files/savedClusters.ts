@@ -1,6 +1,5 @@
 import type { Phrase } from '../../base/text/phrase';
 import { useAndClose } from '../../base/useAndClose';
-import { withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
 import { fileSystem } from '../../host/host';
 import { wallClock } from '../../host/process/wallClock';
@@ -33,7 +32,7 @@ export function saveCluster(path: string, copy: string, now = wallClock, forceCo
 /** Like `saveCluster`, for a copy that is deleted at once. It does not write to the cluster, so it wakes no watcher. */
 export function copyForTrial(path: string, copy: string): void {
   requireTrusted(path);
-  withFileErrors(path, 'read', () => useAndClose(openStore(path), (store) => copyUnsealed(store.db, copy)));
+  useAndClose(openStore(path), (store) => store.withReadableErrors(() => copyUnsealed(store.db, copy)));
 }
 
 /**
