@@ -63,11 +63,11 @@ function printDamagedFiles(printer: AdvicePrinter, files: readonly FileDamage[],
     if (intactCopy !== undefined) printer.print(['{0} is an intact version, but it may lack your edits.', intactCopy]);
   }
   const restoring = restoringLine(files);
-  if (restoring !== undefined) {
-    printer.printCommands(['To go on, run:'], [restoring]);
-    printer.print(['Or start the step again: {0}', wayBack]);
-  } else if (wayBack.endsWith(' reset')) printer.print(['Repair the file, or start the step again: {0}', wayBack]);
-  else printer.print(['The damage is older than this step. Repair the file, or go back: {0}', wayBack]);
+  if (restoring !== undefined) printer.printCommands(['To go on, run:'], [restoring]);
+  if (!wayBack.endsWith(' reset'))
+    printer.print(['The damage is older than this step. Repair the file, or go back: {0}', wayBack]);
+  else if (restoring === undefined) printer.print(['Repair the file, or start the step again: {0}', wayBack]);
+  else printer.print(['Or start the step again: {0}', wayBack]);
 }
 
 /** Names the worst harm, because the others often follow from it. */
