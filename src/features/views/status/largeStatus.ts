@@ -54,7 +54,7 @@ export function largeStatusLines(
       hasFooter ? footerLines(overview, more, canvas) : [],
     ]);
   };
-  const always: readonly Omission[] = [...inFooter, 'manyGroups'];
+  const always: readonly Omission[] = [...inFooter, 'healthyController', 'manyGroups'];
   let detail: Detail = {
     omitted: new Set(always),
     joinsBrokers: false,

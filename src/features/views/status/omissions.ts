@@ -3,6 +3,7 @@
  * user has asked for.
  */
 export const omissionOrder = [
+  'healthyController', // with its epoch and its quorum
   'manyGroups',
   'olderEvents',
   'healthyBrokers',
@@ -19,7 +20,6 @@ export const omissionOrder = [
 export const inFooter = [
   'identity', // the release and the cluster id
   'clock',
-  'healthyController',
 ] as const;
 
 /** `brokers` go only for a named topic. */
