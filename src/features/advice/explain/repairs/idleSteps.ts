@@ -25,7 +25,8 @@ export async function withoutIdleSteps<Fix extends { readonly commands: readonly
 type TriedFix = Pick<Repair, 'price' | 'outcome' | 'newLeader'>;
 
 /**
- * Whether a fix costs no more than another, and mends the named partitions as well. What else it mends does not count.
+ * Whether a fix costs no more than another, and mends the named partitions as well and as soon. What else it mends
+ * does not count.
  * @param isOutageOnly the problem is an outage, so a replica may stay out of sync
  */
 export function servesAsWell(
@@ -40,6 +41,7 @@ export function servesAsWell(
     ...[outcome?.deletedCopies?.records, outcome?.lostByWaiting?.records],
     outageCount(outcome, named),
     isOutageOnly ? 0 : outcome?.remaining.filter(({ partition }) => named.has(partition)).length,
+    isOutageOnly ? 0 : outcome?.later.filter((partition) => named.has(partition)).length,
   ];
   const limits = faultsOf(other);
   return faultsOf(one).every((count = 0, index) => count <= (limits[index] ?? 0));
