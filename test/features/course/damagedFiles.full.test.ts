@@ -92,7 +92,8 @@ async function followAdvice(type, lines, path) {
     if (!message) continue;
     said += printed;
     if (message.includes('It is kept as')) continue;
-    const commands = message.match(/kafka-lab [\w -]+/g) ?? [];
+    // The prompt shows a command as its short word, if it has one.
+    const commands = message.match(/kafka-lab [\w -]+|(?<=, then )[\w -]+/g) ?? [];
     if (message.includes('move it away')) {
       cpSync(path, `${path}.damaged`);
       rmSync(path);
