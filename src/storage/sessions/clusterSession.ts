@@ -211,6 +211,11 @@ export class ClusterSession implements ClusterHost {
     return this.time.clock();
   }
 
+  /** Whether a live clock has stopped before events that would never end. */
+  get isClockStopped(): boolean {
+    return this.time.isStopped;
+  }
+
   /** The cluster's time. Reading it runs no due events. */
   get currentTimeMs(): number {
     return this.time.currentMs();

@@ -1,3 +1,4 @@
+import { LimitReached } from '../../../base/jvm/limit';
 import { partitionText } from '../../../base/protocol/topicPartition';
 import { ClusterFileError } from '../../../host/files/fileErrors';
 import { inScratchFolder } from '../../../host/files/scratchFolder';
@@ -11,6 +12,7 @@ import { cancelActions } from '../../../sim/operations/schedule';
 import { dueEvents } from '../../../sim/timers/dueEvents';
 import { copyForTrial } from '../../../storage/files/savedClusters';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
+import { EndlessEventsError } from '../../../storage/sessions/endlessEvents';
 import { isReplayed } from '../../../storage/sessions/openSessions';
 import { isUnreachable } from '../../common/command/cluster/clientReach';
 import { byPartitionName } from '../../common/command/cluster/partitionKeys';
@@ -49,19 +51,24 @@ export const noChange: Forecast = { changes: [] };
 /** A throttled copy or a load changes the cluster for hours, and `status` must stay quick. */
 const maxSteps = 40;
 
-/** It needs a copy only if the cluster has a trouble, and a timer that can change it. */
+/**
+ * It needs a copy only if the cluster has a trouble, and a timer that can change it.
+ * @param opened the caller's session of that file, which saves opening it again
+ */
 export async function forecastOf(
   context: Pick<CliContext, 'path' | 'withCluster'>,
   path = context.path,
+  opened?: ClusterSession,
 ): Promise<Forecast> {
   // Nobody reads the screens of a replay.
   if (isReplayed()) return noChange;
-  const { nowMs, mayChange, canTry } = context.withCluster(path, (session) =>
+  const look = (session: ClusterSession) =>
     session.read((view) => {
       const mayChange = hasChangingTimer(view) && hasTrouble(view);
-      return { nowMs: view.nowMs, mayChange, canTry: mayChange && allowsQuickTrial(view, path) };
-    }),
-  );
+      const canTry = mayChange && !session.isClockStopped && allowsQuickTrial(view, path);
+      return { nowMs: view.nowMs, mayChange, canTry };
+    });
+  const { nowMs, mayChange, canTry } = opened ? look(opened) : context.withCluster(path, look);
   if (!mayChange) return noChange;
   const unknown: Forecast = { changes: [], knownUntilMs: nowMs };
   if (!canTry) return unknown;
@@ -76,7 +83,8 @@ export async function forecastOf(
       });
     });
   } catch (error) {
-    if (error instanceof ClusterFileError) return unknown;
+    // The present state can be shown also if its future cannot be simulated.
+    if ([ClusterFileError, EndlessEventsError, LimitReached].some((kind) => error instanceof kind)) return unknown;
     throw error;
   }
 }

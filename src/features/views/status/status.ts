@@ -65,8 +65,9 @@ export async function printStatus(
 ): Promise<void> {
   const canvas = await terminalCanvas(context);
   const { all, problems, format } = options;
-  const forecast = format === 'json' ? undefined : await forecastOf(context);
-  context.open().read((view) => {
+  const session = context.open();
+  const forecast = format === 'json' ? undefined : await forecastOf(context, context.path, session);
+  session.read((view) => {
     const selection = optionalSelection(view, options);
     // Undefined selects all topics except Kafka's internal ones.
     const hasTopic = selection?.matches ?? (all ? () => true : undefined);
