@@ -39,7 +39,8 @@ export const setupLines: Readonly<Record<string, string>> = {
   'practice answer': askQuestion,
   'practice check': `${askQuestion}; kafka-lab practice answer 2`,
   'practice next': `${askQuestion}; kafka-lab practice answer 2`,
-  ...Object.fromEntries(['test', 'lab new'].map((name) => [name, "echo 'kafka-lab broker stop 1' > crash.sh"])),
+  test: "echo 'kafka-lab broker stop 1' > crash.sh; echo 'kafka-lab produce pay a' > topics.sh",
+  'lab new': "echo 'kafka-lab broker stop 1' > crash.sh",
   'lab lint': 'kafka-lab lab new my-lab',
   ...Object.fromEntries(
     ['status', 'hint', 'solution', 'reset', 'quit', 'hand-in'].map((name) => [`lab ${name}`, 'kafka-lab lab start 1']),

@@ -76,7 +76,7 @@ test('the test knows every option of kafka-lab that takes a setting or a file', 
   planted.push('broker restart --broker-config', 'tolerance --broker-config', 'tolerance --config');
   // These have no settings, or need a real broker. test/features/otherClusters/compose/init.test.ts plants those of a
   // compose file.
-  const others = /--(?:out|svg|html|exam|from|junit)$|^init --(?:command-config|compose)$/;
+  const others = /--(?:out|svg|html|exam|from|junit|setup)$|^init --(?:command-config|compose)$/;
   expect(options.filter((option) => !others.test(option)).sort()).toEqual(planted.sort());
 });
 
