@@ -6,9 +6,10 @@ import { alignedRows } from '../../../base/text/table';
 import type { Partition } from '../../../sim/model/cluster';
 import { findPartition } from '../../../sim/model/findPartition';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
-import { isInternalTopic } from '../../../sim/model/topicNames';
+import { isInternalTopic, transactionsTopic } from '../../../sim/model/topicNames';
 import { explainCommand } from '../../common/command/hints/suggestedCommand';
 import { partitionDrawing } from '../../common/command/printing/partitionDrawing';
+import { coordinatorEffects } from '../../common/findings/effects';
 import { outageOf } from '../../common/findings/internalTopics';
 import { leadsInOldEpoch } from '../../common/findings/staleLeaders';
 import { effectGroups, partitionNames } from '../../views/description/description';
@@ -94,6 +95,12 @@ const cutsOfWindow: readonly Partial<Detail>[] = [
   { showsMore: false },
 ];
 
+/** The line about Kafka's own topics does not say what clients lose. The groups have notes of their own. */
+function blockedTransactions(view: StoredCluster): readonly Phrase[] {
+  const topic = view.topic(transactionsTopic);
+  return topic ? coordinatorEffects(view, view.partitions(topic)).map(({ text }) => text) : [];
+}
+
 /** @param isWhole the answer has all fixes and notes, and the caller adds the details below it */
 export function printAnswer(printer: ExplainPrinter, view: StoredCluster, answer: Answer, isWhole: boolean): void {
   const { description, displaced, printAdvice, more } = answer;
@@ -113,6 +120,7 @@ export function printAnswer(printer: ExplainPrinter, view: StoredCluster, answer
   const [warnings, warningsWithoutFixes] = [warningsFor(true), printer.answerRows ? warningsFor(false) : []];
   const vital = new Set([...answer.losses, ...pendingNotes(view, answer.diagnoses)].map(phraseKey));
   const areInternalFailing = description.internal.some(({ effect }) => fails(effect));
+  const blocked = areInternalFailing ? blockedTransactions(view) : [];
   const notes = [
     ...answer.notes,
     ...(ofInternalTopics && !areInternalFailing ? [ofInternalTopics] : []),
@@ -152,7 +160,7 @@ export function printAnswer(printer: ExplainPrinter, view: StoredCluster, answer
     printAlso(page, showsOtherPartitions ? rows : [], [
       ...(Number.isFinite(maxFixes) ? warningsWithoutFixes : warnings),
       ...notes.filter((note) => !minorNotes.includes(note)),
-      ...(ofInternalTopics && areInternalFailing && showsOtherPartitions ? [ofInternalTopics] : []),
+      ...(ofInternalTopics && areInternalFailing && showsOtherPartitions ? [ofInternalTopics, ...blocked] : []),
       ...minorNotes.slice(0, noteCount),
     ]);
     if (isWhole && displaced && !explainsLeaders) {
