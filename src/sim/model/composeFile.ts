@@ -109,7 +109,8 @@ export function kafka4Reason(image: string): Message {
 
 /** @param initCommand a command that reads the compose file, without --profile and --force */
 export function olderImageAdvice(initCommand: Phrase): Message {
-  return ['To start the file with Kafka 3.9: {0}', `${initCommand} --profile ${lastZooKeeperProfile} --force`];
+  const options = `--profile ${lastZooKeeperProfile} --force`;
+  return ['To start the file with Kafka 3.9: {0}', ['{0} {1}', initCommand, options]];
 }
 
 /** `kafka-lab migrate` edits the settings of the nodes, which a compose file would overwrite. */
