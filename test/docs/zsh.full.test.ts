@@ -21,6 +21,7 @@ report() { local line; printf -v line '<%s>' "$@"; printf '%s\\n' "\${line//$'\\
 command_not_found_handle() { report "$@"; }
 command_not_found_handler() { report "$@"; }
 kill() { report kill; }
+exit() { report exit "$@"; }
 cd() { report cd "$@"; }
 exec 3>&1 >/dev/null; PS1= PS2= PATH=/nowhere`;
 
@@ -34,10 +35,10 @@ function paste(shell: keyof typeof shells, commands: readonly string[]): readonl
   writeFileSync(join(cwd, 'our-drills/01-mine.md'), '');
   mkdirSync(join(cwd, 'our-topics'));
   writeFileSync(join(cwd, 'our-topics/mine.yaml'), '');
-  // An absolute path would name a real program or file.
-  const lines = commands.map(
-    (command, index) => `report NEXT ${index}\n${command.replaceAll(/(?<=^|[\s>])\/(?=\w)/g, './')}\nwait`,
-  );
+  // An absolute path would name a real program or file. No program answers here, so a loop that waits runs only once.
+  const harmless = (command: string) =>
+    command.replaceAll(/(?<=^|[\s>])\/(?=\w)/g, './').replaceAll(/(?<=; do sleep \d+); done/g, '; break; done');
+  const lines = commands.map((command, index) => `report NEXT ${index}\n${harmless(command)}\nwait`);
   const { stdout } = spawnSync(shell, shells[shell], {
     cwd,
     input: `${[prelude, ...lines].join('\n')}\n`,

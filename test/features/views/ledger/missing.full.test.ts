@@ -15,7 +15,7 @@ afterEach(() => sandbox.remove());
 test.each([
   [['fault cut 1 clients --after 2s'], ['broker 1 was cut off from the clients']],
   [['fault delay 1 clients 1m --after 2s'], ['the link to broker 1 was too slow']],
-  [['fault pause 1 --after 2s'], ['the frozen leader never read it']],
+  [['fault pause 1 --after 2s'], ['the paused leader never read it']],
   [['broker kill 1 --after 2s'], ['broker 1 was not running']],
   [
     ['fault delay 1 2 1s', 'broker kill 1 --after 3s'],
