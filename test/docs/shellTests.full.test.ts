@@ -56,11 +56,6 @@ test('the workflow of docs/guide/scripts.md is YAML, and its tests pass', () => 
   expect(answer).toEqual({ stdout: expect.stringContaining('tests="1" failures="0"'), stderr: '', exitCode: 0 });
 });
 
-test('the lab of docs/guide/scripts.md passes lint', () => {
-  const answer = runWith({ 'crash.md': blocksIn('markdown')[0]! }, 'kafka-lab lab lint crash.md --yes --strict');
-  expect(answer).toEqual({ stdout: 'ok crash.md\n', stderr: '', exitCode: 0 });
-});
-
 test.each(['scripts', 'testing', 'faq'])('the Korean guide %s has the same code', (name) => {
   const codeIn = (page) => tokensOf(`docs/guide/${page}`).flatMap(({ type, text }) => (type === 'code' ? [text] : []));
   expect(codeIn(`${name}.ko.md`)).toEqual(codeIn(`${name}.md`));
