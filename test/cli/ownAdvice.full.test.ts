@@ -1,11 +1,10 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { simpleCommandsOf } from '../../src/base/text/typedWords';
 import { wholeProgram } from '../../src/cli/cli';
 import { suggestCommands } from '../../src/cli/suggestions';
-import { projectFolder } from '../process/sandbox';
 import { Console } from '../property/console';
 
 let user: Console;
@@ -90,13 +89,6 @@ test('produce takes --acks -1 for all', async () => {
   await user.ok('kafka-lab init --seed 7');
   const expected = await user.withCopy((copy) => copy.ok('kafka-lab produce a x --acks all'));
   expect(await user.ok('kafka-lab produce a x --acks -1')).toBe(expected);
-});
-
-test("the guide's commands lose a record with acks=1", async () => {
-  const guide = readFileSync(join(projectFolder, 'docs/guide/follow-a-course.md'), 'utf8');
-  await user.ok(.../## Lose a record.*?```sh\n(.*?)\n```/s.exec(guide)![1]!.split('\n'));
-  const { data } = JSON.parse(await user.ok('kafka-lab ledger --format json'));
-  expect(data.records).toMatchObject([{ value: 'paid', fate: 'lost' }]);
 });
 
 test.each([

@@ -51,7 +51,7 @@ test.each([
 });
 
 const page = readFileSync(join(projectFolder, 'docs/guide/follow-a-course.md'), 'utf8');
-// cli/ownAdvice runs the example that starts no server by hand.
+// docs/examples.full.test.ts runs the example with Docker Compose.
 const examples = [...page.matchAll(/^```sh\n(.*?)^```/gms)]
   .map(([, lines]) => lines)
   .filter((lines) => lines.includes('kafka-server-start'));
