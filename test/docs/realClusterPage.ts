@@ -148,6 +148,8 @@ export class Reader {
     const removal = 'kafka configs --broker 1 --alter --delete-config max.message.bytes';
     const repaired = await this.type(removal, 'sleep 2', rightName, change, 'sleep 2', read);
     expect(repaired).toMatch(/^(?:Completed .*\n){2} +log.retention.ms=999999999 /);
+    await this.type(until("can_stop 2 | grep 'differ in log.retention.ms'"));
+    await this.type(removal.replace('max.message.bytes', 'log.retention.ms'));
     return nextChange;
   }
 

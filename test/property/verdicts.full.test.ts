@@ -198,14 +198,7 @@ function withRecentFetches(table) {
 /** The files that a user saves with ">": standard output, also of a command that fails. */
 async function savedFiles(original, { profile, saved, keepsFetching, hidesTopic }) {
   const files = [];
-  // With ZooKeeper, the guide asks each broker. The first one answers for a dead one, so that the clock stays.
-  const ofOtherBrokers = [9093, 9094, 9095].map((port) =>
-    topicsCommand.replace('SERVER', `--bootstrap-server localhost:${port},localhost:9092`),
-  );
-  const commands = profile.endsWith('kraft')
-    ? saved
-    : saved.filter((each) => each !== quorumCommand).concat(saved === allCommands ? ofOtherBrokers : []);
-  for (const command of commands) {
+  for (const command of saved.filter((each) => each !== quorumCommand || profile.endsWith('kraft'))) {
     const { out } = mayFail(await original.run(withServer(command)));
     files.push({ command, text: command === quorumCommand && keepsFetching ? withRecentFetches(out) : out });
   }
@@ -291,7 +284,9 @@ async function rehearsalsOnCopies(original, each, afterInit) {
     const sourceIn = (folder) => texts.map((text, at) => saveIn(folder, `${at}.txt`, text)).join(' ');
     results.push({
       source: name ? `the text without ${name}` : 'the text',
-      isWhole: !name && each.saved === allCommands && !each.hidesTopic && !each.hasLab,
+      // With ZooKeeper, the guide imports the running cluster.
+      isWhole:
+        !name && each.profile.endsWith('kraft') && each.saved === allCommands && !each.hidesTopic && !each.hasLab,
       result: await rehearsalOnCopy(each, sourceIn, afterInit),
     });
   }

@@ -123,19 +123,19 @@ describe.each(['4.3-kraft', '2.8-zk'] as const)(
       expect(counts.exceptions).not.toContain('NotEnoughReplicasException');
     });
 
-    test('a copy is safe to restart, from the saved text and from the running cluster', async () => {
+    test('a copy of the running cluster is safe to restart, and with KRaft also one from saved text', async () => {
       const commands = blocksOf('docs/guide/your-cluster.md')
         .find((block) => block.includes('> quorum.txt'))!
         .split('\n');
       // Kafka 2.8 lacks these two scripts.
       const offered = commands.filter((line) => !hasZooKeeper || !/get-offsets|metadata-quorum/.test(line));
       const save = offered.map((line) => line.replace('HOST', 'localhost').replace('> ', '> saved/'));
+      const safe = /^Verdict: safe$.*^exit 0$/ms;
+      const ofText = hasZooKeeper ? /^Verdict: unknown\n- With ZooKeeper, saved text.*^exit 1$/ms : safe;
       // On a busy machine, a node can lag for a moment.
-      for (const lines of [
-        ['mkdir -p saved', ...save, copyAndRehearse('saved/*', 'restart')],
-        [copyAndRehearse('localhost:9092', 'restart')],
-      ])
-        await expect.poll(() => reader.type(...lines), { timeout: 180_000 }).toMatch(/^Verdict: safe$.*^exit 0$/ms);
+      const poll = (...lines: readonly string[]) => expect.poll(() => reader.type(...lines), { timeout: 180_000 });
+      await poll('mkdir -p saved', ...save, copyAndRehearse('saved/*', 'restart')).toMatch(ofText);
+      await poll(copyAndRehearse('localhost:9092', 'restart')).toMatch(safe);
       const plan = reader.blocks.examplePlan!.replace('2, 1, 3', '1, 2, 4');
       const verdict = await reader.type(plan, `${kafkaLab} rehearse reassign plan.json`);
       expect(verdict.split('\n')[0]).toBe(`Verdict: safe${hasZooKeeper ? ' (free disk space was not checked)' : ''}`);

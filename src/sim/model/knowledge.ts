@@ -67,7 +67,7 @@ export interface Knowledge {
   readonly mayHideTopics?: true;
   /** With ZooKeeper: the brokers whose metadata differed from the controller's. */
   readonly staleBrokers?: readonly number[];
-  /** With ZooKeeper: the text lacks the leaders and ISRs of some brokers, or they differ. One may have old metadata. */
+  /** With ZooKeeper: the source is saved text, so any broker may have had old metadata. */
   readonly hasUncomparedMetadata?: true;
   /** By broker id and directory: the free bytes that the original has reported, plus those of the copied replicas. */
   readonly dirCapacities?: Readonly<Record<number, Readonly<Record<string, number>>>>;
@@ -80,8 +80,12 @@ export interface Knowledge {
   readonly misleadingAddresses?: readonly number[];
   /** By broker id: the separate controllers on the same machine. */
   readonly controllersBeside?: Readonly<Record<number, readonly number[]>>;
-  /** Brokers on the machine of a controller whose id the settings do not tell. */
-  readonly besideUnnamedController?: readonly number[];
+  /** For each machine of a broker that has some: the number of its separate controllers or servers of ZooKeeper. */
+  readonly voterCountsBesideBrokers?: readonly number[];
+  /** The number of servers in zookeeper.connect. The ensemble may have more. */
+  readonly zooKeeperServerCount?: number;
+  /** Brokers that have the same host for replication as another one. */
+  readonly brokersSharingMachine?: readonly number[];
   /** A broker may be older than 3.7, and then refuses writes to a partition with fewer replicas than its minimum. */
   readonly mayLackMinIsrCap?: true;
   readonly movingPartitions: number;

@@ -45,6 +45,11 @@ export function staleBrokersText(ids: readonly number[]): Phrase {
   ];
 }
 
+export const uncomparedMetadataText: Phrase = [
+  'With ZooKeeper, saved text cannot show whether a broker reports old ISRs. Import the running cluster: {0}',
+  'kafka-lab init --force --like HOST:9092',
+];
+
 export function fewControllersText(ids: readonly number[]): Phrase {
   return [
     'These brokers may be fenced after an election, because their settings name too few controllers: {0}',
@@ -66,6 +71,7 @@ export function* gapTexts(knowledge: Knowledge): Iterable<Phrase> {
   if (missing) yield ['Missing in the imported cluster: {0}', missing];
   if (droppedSettings) yield droppedSettingsText(droppedSettings);
   if (staleBrokers) yield staleBrokersText(staleBrokers);
+  if (knowledge.hasUncomparedMetadata) yield uncomparedMetadataText;
   if (assumedBroker !== undefined)
     yield [
       'The text names only dead brokers, but one has answered. kafka-lab assumes a running broker {0}.',

@@ -117,17 +117,17 @@ export const verdictSentences = {
   '{0} of broker {1} has only {2} of free space, and may get more. Name a directory with room in log_dirs.':
     '브로커 {1}의 {0}에는 여유 공간이 {2}뿐인데 그보다 많은 데이터가 배치될 수 있습니다. log_dirs에 여유가 있는 디렉터리를 지정하세요.',
   'free disk space was not checked': '디스크 여유 공간은 확인하지 않음',
-  'With ZooKeeper, a broker can report old ISRs, so the texts of all brokers must agree. Some are missing or differ.':
-    'ZooKeeper 모드에서는 브로커가 오래된 ISR을 응답할 수 있어서 모든 브로커의 출력이 같아야 합니다. 빠졌거나 서로 다른 출력이 있습니다.',
-  'Broker {0} gets a new role in {1}, and has other settings for it than broker {2}: {3}.':
-    '브로커 {0}{이/가} {1}에서 새 역할을 맡는데, 이 토픽에 적용되는 설정이 브로커 {2}{과/와} 다릅니다: {3}.',
+  'With ZooKeeper, saved text cannot show whether a broker reports old ISRs. Import the running cluster: {0}':
+    'ZooKeeper 모드에서는 저장한 텍스트만으로 오래된 ISR을 응답하는 브로커가 있는지 알 수 없습니다. 실행 중인 클러스터에서 가져오세요: {0}',
+  'Broker {0} can become the leader of {1}, and has other settings for it than broker {2}: {3}.':
+    '브로커 {0}{이/가} {1}의 리더가 될 수 있는데, 이 토픽에 적용되는 설정이 브로커 {2}{과/와} 다릅니다: {3}.',
   'Make the brokers agree, or give the topic its own value.': '브로커의 설정을 맞추거나 토픽에 값을 직접 지정하세요.',
   'These brokers advertise localhost among real names, or the address of another broker: {0}':
     '다음 브로커는 다른 브로커와 달리 localhost를 광고하거나, 다른 브로커와 같은 주소를 광고합니다: {0}',
   'These controllers die with the machines of the rack: {0}':
     '이 랙의 서버에서 실행 중인 다음 컨트롤러도 함께 죽습니다: {0}',
-  'Controllers with unknown ids run on the machines of these brokers: {0}. The rehearsal leaves them running.':
-    '다음 브로커의 서버에서 ID를 알 수 없는 컨트롤러가 실행 중입니다: {0}. 리허설은 이 컨트롤러를 종료하지 않습니다.',
+  'It is unknown whether a majority of the voters runs outside this rack. Give their racks: {0}':
+    '투표 노드의 과반수가 이 랙 밖에 있는지 알 수 없습니다. 투표 노드의 랙을 지정해 확인하세요: {0}',
   'A topic lists throttled replicas, but no rate was imported. If no reassignment needs that list, remove it.':
     '스로틀 대상 레플리카가 지정된 토픽이 있지만 그 속도는 가져오지 않았습니다. 재할당에 쓰는 목록이 아니라면 제거하세요.',
 } as const;

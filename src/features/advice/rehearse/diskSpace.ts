@@ -9,9 +9,9 @@ import { findPartition } from '../../../sim/model/findPartition';
 import { knowledgeOf, type SharedDisk } from '../../../sim/model/knowledge';
 import { logDirsOf } from '../../../sim/model/logDirs';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
+import type { Unknown } from '../../common/command/cluster/copyDoubts';
 import { sizeText } from './layout';
 import type { Follower } from './throttles';
-import type { Unknown } from './verdict';
 
 // The disks of a simulated cluster have no size. A copy of a running cluster knows the room in each real directory.
 // A broker deletes a replica only after its move, so what leaves a disk makes no room for what arrives.

@@ -27,27 +27,18 @@ import type { ClusterView } from '../../../sim/model/turn';
 import { commandsThatPrint } from '../../../sim/story/knowledgeText';
 import { Reachability } from '../../../sim/story/reachability';
 import { fileBytes } from '../../common/command/arguments/fileBytes';
-import { settingUnknowns } from '../../common/command/cluster/copyDoubts';
+import { finishedMoveUnknowns, settingUnknowns, type Unknown } from '../../common/command/cluster/copyDoubts';
+import { differingSettingUnknowns, type GainedRole } from '../../common/command/cluster/gainedRoles';
 import { type CliContext, CliRefusal, causeOf } from '../../common/command/context';
 import { type RackTest, sharedRackTest } from '../../common/harm/sharedRack';
 import { replicaObstacle } from '../../common/obstacles/replicaObstacles';
 import { type Arrival, checkSpace, placedReplicas } from './diskSpace';
-import { differingSettingUnknowns, type GainedRole } from './gainedRoles';
 import { lastJoinMs } from './joinTimes';
 import { brokerRisks } from './risks';
 import { withTemporaryCopy } from './temporaryCopy';
 import { TestWrites, type WriteTarget } from './testWrites';
 import { type Follower, listsThrottledReplicas, slowestFollower, throttleRisks } from './throttles';
-import {
-  droppedSettingUnknowns,
-  finishedMoveUnknowns,
-  type Judgement,
-  judge,
-  quorumLagUnknowns,
-  stallUnknown,
-  type Unknown,
-  unknownsOf,
-} from './verdict';
+import { droppedSettingUnknowns, type Judgement, judge, quorumLagUnknowns, stallUnknown, unknownsOf } from './verdict';
 
 // kafka-reassign-partitions executes the plan on a temporary copy. The rule of throttles gives its duration.
 

@@ -10,9 +10,9 @@ import { hasProcess, isBroker, servingBrokerIds } from '../../../sim/model/liven
 import type { ClusterView } from '../../../sim/model/turn';
 import { changeNodes, leadsPartitions, waitForCatchUp, waitForShutdown } from '../../../sim/operations/nodes';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
-import { settingUnknowns } from '../../common/command/cluster/copyDoubts';
+import { finishedMoveUnknowns, settingUnknowns } from '../../common/command/cluster/copyDoubts';
+import { watchElections } from '../../common/command/cluster/gainedRoles';
 import { CliRefusal } from '../../common/command/context';
-import { watchElections } from './gainedRoles';
 import { lastJoinMs } from './joinTimes';
 import { safeOrder, shrunkPartitions } from './order';
 import { type Outage, OutageTracker } from './outages';
@@ -30,7 +30,6 @@ import {
 import {
   absentBrokerUnknowns,
   controllerMachineUnknowns,
-  finishedMoveUnknowns,
   type Judgement,
   judge,
   quorumLagUnknowns,

@@ -1,41 +1,23 @@
-import { countPhrase, english, type Phrase } from '../../../base/text/phrase';
+import { english, type Phrase } from '../../../base/text/phrase';
 import { voters } from '../../../sim/cluster/kraft/quorum';
 import { type FactKind, type Knowledge, knowledgeOf } from '../../../sim/model/knowledge';
 import { isBroker } from '../../../sim/model/liveness';
-import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../sim/model/turn';
 import {
   commandsThatPrint,
   droppedSettingsText,
   earlierReleaseText,
+  uncomparedMetadataText,
   unreadFactText,
 } from '../../../sim/story/knowledgeText';
-import { uncheckedOnCopyText } from '../../common/command/cluster/copyDoubts';
+import {
+  basicFacts,
+  laggingNodeUnknowns,
+  type Unknown,
+  uncheckedOnCopyText,
+} from '../../common/command/cluster/copyDoubts';
 import type { Canvas } from '../../common/command/printing/canvas';
 import { wrapText } from './layout';
-
-/** Something that a verdict depends on, and that the rehearsal does not know. */
-export interface Unknown {
-  readonly fact:
-    | FactKind
-    | 'absentBrokers'
-    | 'laggingBrokers'
-    | 'quorumLag'
-    | 'controllerAddresses'
-    | 'brokerAddresses'
-    | 'brokerSettings'
-    | 'controllerMachines'
-    | 'oldMetadata'
-    | 'movingPartitions'
-    | 'earlierRelease'
-    | 'droppedSettings'
-    | 'freeSpace'
-    | 'hiddenCopy'
-    | 'writeRate';
-  readonly text: Phrase;
-  /** The commands that print the fact on the real cluster. */
-  readonly commands: readonly string[];
-}
 
 /** Whether a rehearsed action is safe, and why not. */
 export interface Judgement {
@@ -65,20 +47,6 @@ export function judge(
 }
 
 /**
- * The facts that every verdict depends on. The last active controller answers the other tools even after it has lost
- * its majority, so only `quorum` shows that leaders can be elected.
- */
-const basicFacts: readonly FactKind[] = [
-  'wholeSource',
-  'topics',
-  'brokers',
-  'settings',
-  'minIsr',
-  'reassignments',
-  'quorum',
-];
-
-/**
  * What a copy would have to know for a verdict, but does not know.
  * @param knowledge undefined for a cluster that is not a copy. Such a cluster knows everything
  * @param moreFacts the facts that this verdict needs in addition to the basic ones
@@ -90,7 +58,8 @@ export function unknownsOf(knowledge: Knowledge | undefined, moreFacts: readonly
     .filter((fact) => knowledge.facts[fact] !== 'read')
     .map((fact): Unknown => ({ fact, text: unreadFactText(knowledge, fact), commands: commandsFor(knowledge, fact) }));
   unknowns.push(...droppedSettingUnknowns(knowledge.droppedSettings));
-  if (knowledge.hasUncomparedMetadata) unknowns.push(oldMetadataUnknown);
+  if (knowledge.hasUncomparedMetadata)
+    unknowns.push({ fact: 'oldMetadata', text: uncomparedMetadataText, commands: [] });
   if (knowledge.laggingBrokers.length > 0)
     unknowns.push({
       fact: 'laggingBrokers',
@@ -103,21 +72,24 @@ export function unknownsOf(knowledge: Knowledge | undefined, moreFacts: readonly
   return unknowns;
 }
 
-const oldMetadataUnknown: Unknown = {
-  fact: 'oldMetadata',
-  text: [
-    'With ZooKeeper, a broker can report old ISRs, so the texts of all brokers must agree. Some are missing or differ.',
-  ],
-  commands: ['for b in HOST1:9092 HOST2:9092 ...; do kafka-topics --bootstrap-server $b --describe; done'],
-};
-
-/** The brokers of a lost rack that share their machine with a controller that the rehearsal cannot find. */
+/**
+ * Kafka tells only the racks of brokers. So a voter is known to survive the loss of a rack only if it is a broker of
+ * another rack, or runs on the machine of one.
+ * @param view the cluster after the loss
+ * @param machineIds the brokers of the lost racks
+ */
 export function controllerMachineUnknowns(view: ClusterView, machineIds: readonly number[]): readonly Unknown[] {
-  const ids = knowledgeOf(view)?.besideUnnamedController?.filter((id) => machineIds.includes(id)) ?? [];
-  if (ids.length === 0) return [];
+  const knowledge = knowledgeOf(view);
+  if (!knowledge || machineIds.length === 0 || !view.controller.quorum.hasMajority(view)) return [];
+  const lostRacks = machineIds.map((id) => view.node(id)!.rack);
+  const elsewhere = view.nodes().filter((node) => isBroker(node) && !lostRacks.includes(node.rack));
+  const placedIds = elsewhere.flatMap(({ id }) => [id, ...(knowledge.controllersBeside?.[id] ?? [])]);
+  const all = view.controller.quorum.brokersUseKraft ? voters(view) : [];
+  const surviving = all.filter(({ id, process }) => process === 'running' && placedIds.includes(id));
+  if (surviving.length > all.length / 2) return [];
   const text: Phrase = [
-    'Controllers with unknown ids run on the machines of these brokers: {0}. The rehearsal leaves them running.',
-    ids.join(', '),
+    'It is unknown whether a majority of the voters runs outside this rack. Give their racks: {0}',
+    'kafka-lab tolerance --kind rack --controller-racks a,b,c',
   ];
   return [{ fact: 'controllerMachines', text, commands: [] }];
 }
@@ -147,11 +119,7 @@ export function quorumLagUnknowns(view: ClusterView, rehearsedIds: readonly numb
   const downCount = running.some(({ id }) => rehearsedIds.includes(id)) ? 1 : 0;
   const hasMajority = running.length - lagging.length - downCount > all.length / 2;
   if (hasMajority && !view.nodes().some((node) => isBroker(node) && lagging.includes(node.id))) return [];
-  const text: Phrase = [
-    'These nodes lag behind the KRaft leader, or have stopped fetching: {0}. They may fail to vote or drop out.',
-    lagging.join(', '),
-  ];
-  return [{ fact: 'quorumLag', text, commands: commandsThatPrint('quorum') }];
+  return laggingNodeUnknowns(lagging);
 }
 
 /** The brokers that were not in the real cluster, and that the user has not started in the copy. */
@@ -162,17 +130,6 @@ export function absentBrokerUnknowns(ids: readonly number[]): readonly Unknown[]
     ids.join(', '),
   ];
   return [{ fact: 'absentBrokers', text, commands: ['kafka-topics --describe'] }];
-}
-
-/** The reassignments of the real cluster, if they have finished in the simulation before the rehearsal. */
-export function finishedMoveUnknowns(view: StoredCluster): readonly Unknown[] {
-  const count = knowledgeOf(view)?.movingPartitions ?? 0;
-  if (count === 0 || [...view.reassigningPartitions()].flat().length >= count) return [];
-  const text: Phrase = [
-    'The real cluster was reassigning {0}. It is unknown whether that has finished.',
-    countPhrase(count, 'partition'),
-  ];
-  return [{ fact: 'movingPartitions', text, commands: commandsThatPrint('reassignments') }];
 }
 
 /** A rehearsal has no producers, so it cannot show whether they leave anything of a low throttle. */

@@ -9,7 +9,7 @@ import { dirCapacitiesOf, sharedDisksOf } from './disks';
 import { showsRelease } from './likelyProfile';
 import { factsOfMachines } from './machines';
 import { areBrokerConfigsComplete, brokersWithRole, configuredVoters, knownVoters } from './plan';
-import { type Gap, isListedByZooKeeper, type SavedCluster, type SavedTopic } from './savedCluster';
+import type { Gap, SavedCluster, SavedTopic } from './savedCluster';
 import { hasAllLogDirs, mayHideTopics, topicListState } from './topicList';
 import { doubtsInSettings } from './unprovedSettings';
 
@@ -108,22 +108,13 @@ export function knowledgeAbout(cluster: SavedCluster, nodes: CopiedNodes): Knowl
     ...(cluster.controllerPlan.features && { hasReadFeatures: true }),
     ...(topicList === 'assumed' && mayHideTopics(cluster) && { mayHideTopics: true }),
     ...(cluster.staleBrokers.length > 0 && { staleBrokers: cluster.staleBrokers }),
-    ...(usesZooKeeper && !hasComparedMetadata(cluster, runningIds) && { hasUncomparedMetadata: true }),
+    // No text proves that each broker was asked: kafka-topics asks the least loaded one, and does not name it.
+    ...(usesZooKeeper && !cluster.apiVersions && { hasUncomparedMetadata: true }),
     ...factsOfMachines(cluster),
     ...doubtsInSettings(cluster),
     ...(sharedDisks.length > 0 && { sharedDisks }),
     ...(dirCapacities.size > 0 && { dirCapacities: Object.fromEntries(dirCapacities) }),
   };
-}
-
-/** With ZooKeeper, a broker that the controller cannot reach reports old ISRs for ever. */
-function hasComparedMetadata(cluster: SavedCluster, runningIds: readonly number[]): boolean {
-  if (cluster.apiVersions || isListedByZooKeeper(cluster)) return true;
-  const answers = [...cluster.answers.values()];
-  const doAllAgree = (byBroker: ReadonlyMap<string, readonly string[]>) =>
-    byBroker.size >= runningIds.length &&
-    new Set([...byBroker.values()].map((rows) => rows.toSorted().join())).size === 1;
-  return answers.length === cluster.topics.size && answers.every(doAllAgree);
 }
 
 /** The values of min.insync.replicas that are in effect on the brokers whose settings are known. */

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../base/protocol/perTopic';
 import type { Knowledge } from '../../../sim/model/knowledge';
 import { hostKind, listenersIn } from '../../../sim/model/listeners';
 import type { SavedCluster } from './savedCluster';
@@ -8,14 +9,22 @@ import { propertiesByBroker } from './unprovedSettings';
 /** Kafka advertises the machine's own name for a listener without a host. */
 const ownName = '';
 
+type FactsOfMachines = Pick<
+  Knowledge,
+  | 'controllersBeside'
+  | 'voterCountsBesideBrokers'
+  | 'zooKeeperServerCount'
+  | 'brokersSharingMachine'
+  | 'misleadingAddresses'
+>;
+
 /** What the hosts in the brokers' settings show. */
-export function factsOfMachines(
-  cluster: SavedCluster,
-): Pick<Knowledge, 'controllersBeside' | 'besideUnnamedController' | 'misleadingAddresses'> {
+export function factsOfMachines(cluster: SavedCluster): FactsOfMachines {
   const brokers = [...propertiesByBroker(cluster)].map(([id, properties]) => {
-    const { bound, advertised } = listenersIn(properties, properties['advertised.host.name'] ?? ownName);
+    const { bound, advertised, interBroker } = listenersIn(properties, properties['advertised.host.name'] ?? ownName);
     const hosts = [cluster.brokers.get(id)?.host ?? ownName, ...[...bound, ...advertised].map(({ host }) => host)];
-    return { id, properties, advertised, hosts: hosts.filter(namesMachine) };
+    const replicationHost = advertised.find(({ name }) => name === interBroker)?.host ?? ownName;
+    return { id, properties, advertised, replicationHost, hosts: hosts.filter(namesMachine) };
   });
   const addressesIn = (name: string) => brokers.flatMap(({ properties }) => properties[name]?.match(/[^,\s]+/g) ?? []);
   const hostOf = (address: string) => address.replace(/^\d+@|:\d+$|[[\]]/g, '');
@@ -37,8 +46,17 @@ export function factsOfMachines(
         ({ hosts, properties }) => properties['process.roles']?.includes('controller') && runsBeside(hosts, address),
       ),
   );
-  const besideUnnamedController = brokers
-    .filter(({ hosts }) => unnamed.some((address) => runsBeside(hosts, address)))
+  const zooKeeperServers = [...new Set(addressesIn('zookeeper.connect').map(withoutChroot))];
+  const separateVoters = voters.filter((voter) => !cluster.brokers.has(Number.parseInt(voter, 10)));
+  const besideBrokers = [...separateVoters, ...unnamed, ...zooKeeperServers].flatMap((address) => {
+    const broker = brokers.find(({ hosts }) => runsBeside(hosts, address));
+    return broker ? [broker] : [];
+  });
+  const voterCountsBesideBrokers = [...groupBy(besideBrokers, ({ id }) => id).values()].map(({ length }) => length);
+
+  const named = brokers.filter(({ replicationHost }) => namesMachine(replicationHost));
+  const brokersSharingMachine = named
+    .filter((own) => named.some((other) => other !== own && isSameMachine(own.replicationHost, other.replicationHost)))
     .map(({ id }) => id);
 
   const listeners = brokers.flatMap(({ id, advertised }) => advertised.map((listener) => ({ id, ...listener })));
@@ -51,10 +69,14 @@ export function factsOfMachines(
   const misleadingAddresses = [...new Set(listeners.filter(misleads).map(({ id }) => id))];
   return {
     ...(controllersBeside.length > 0 && { controllersBeside: Object.fromEntries(controllersBeside) }),
-    ...(besideUnnamedController.length > 0 && { besideUnnamedController }),
+    ...(voterCountsBesideBrokers.length > 0 && { voterCountsBesideBrokers }),
+    ...(zooKeeperServers.length > 0 && { zooKeeperServerCount: zooKeeperServers.length }),
+    ...(brokersSharingMachine.length > 0 && { brokersSharingMachine }),
     ...(misleadingAddresses.length > 0 && { misleadingAddresses }),
   };
 }
+
+const withoutChroot = (address: string): string => address.replace(/\/.*/, '');
 
 /** Every machine is its own localhost. */
 const namesMachine = (host: string): boolean => !['loopback', 'any'].includes(hostKind(host));

@@ -95,11 +95,6 @@ export type CompleteList = 'topics' | 'reassignments' | 'groups';
  */
 export interface SavedCluster {
   readonly topics: Map<string, SavedTopic>;
-  /**
-   * For each topic, the leaders and ISRs in each of its descriptions, by the server that the command has asked. A
-   * description without its command counts as that of a further broker.
-   */
-  readonly answers: Map<string, Map<string, string[]>>;
   /** Topics' own settings, from `kafka-configs`. */
   readonly topicConfigs: Map<string, Map<string, string>>;
   /** Running brokers: they have answered a tool, or the running cluster's Metadata lists them. */
@@ -159,7 +154,6 @@ export interface SavedCluster {
 export function emptySavedCluster(): SavedCluster {
   return {
     topics: new Map(),
-    answers: new Map(),
     topicConfigs: new Map(),
     brokers: new Map(),
     defaultConfigs: new Map(),

@@ -100,12 +100,6 @@ function readTopic({ cluster, command }: Output, fields: Fields, line: string): 
     (/PartitionCount:\d/.test(line) && !command.options.has('--bootstrap-server'));
   return (location) => {
     const hasConfigs = fields.has('configs');
-    const answers = cluster.answers.get(name) ?? new Map<string, string[]>();
-    const server = command.options.get('--bootstrap-server') ?? '';
-    // The commands of a loop show only its variable.
-    const source = /^[\w.[\]:,-]+$/.test(server) ? server : `text ${answers.size}`;
-    answers.delete(source);
-    cluster.answers.set(name, answers.set(source, []));
     if (usesZooKeeper && hasConfigs) cluster.topicConfigs.set(name, new Map(configs));
     cluster.topics.set(name, {
       location,
@@ -162,8 +156,6 @@ function readPartition({ cluster }: Output, fields: Fields): AddEntry | undefine
     // An observer stays outside the ISR. As a replica of the copy, it would catch up and make the topic look safer.
     const replicas = partition.replicas.filter((id) => !observers.includes(id) || partition.isr.includes(id));
     topic.partitions.set(Number(number), replicas.length > 0 ? { ...partition, replicas } : partition);
-    const latestAnswer = [...(cluster.answers.get(name)?.values() ?? [])].at(-1);
-    latestAnswer?.push(`${number} ${partition.leader} ${partition.replicas} ${partition.isr.toSorted()}`);
     if (observers.length > 0) recordGap(cluster, 'settings of topics', ['Apache Kafka has no observers'], name);
     const elrText = fields.get('elr');
     // Releases print the Elr field differently. This helps to identify the release later.

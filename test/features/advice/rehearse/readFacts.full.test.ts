@@ -1,7 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { english } from '../../../../src/base/text/phrase';
 import { Console } from '../../../property/console';
+import { subjectOf } from '../tolerance/numbers';
 
 const server = '--bootstrap-server localhost:9092';
 const gigabyte = 1e9;
@@ -22,8 +24,6 @@ async function savedText(options = '', ...changes) {
   );
   const commands = ['kafka-topics', 'kafka-configs --all --entity-type brokers', 'kafka-log-dirs'];
   let text = options.includes('-zk') ? '' : await original.ok(`kafka-metadata-quorum ${server} describe --replication`);
-  // With ZooKeeper, a verdict needs the answer of each broker.
-  if (options.includes('-zk')) commands.push(...Array(3).fill('kafka-topics'));
   for (const command of commands) text += await original.ok(`${command} ${server} --describe`);
   return text;
 }
@@ -50,7 +50,13 @@ async function copyOf(text, options = '') {
     writeFileSync(planFile, JSON.stringify({ version: 1, partitions }));
     return planFile;
   };
-  return { cluster, report, rehearse, savePlan, move: (...plan) => rehearse(`reassign ${savePlan(...plan)}`) };
+  /** Why `tolerance --require` would not trust its numbers about stopped writes. This needs no search. */
+  const doubts = (kind = 'crash', failureCount = 1) =>
+    subjectOf(cluster)
+      .doubts.filter(({ affects }) => affects?.(kind, 'stop', failureCount) ?? true)
+      .map(({ text }) => english(text))
+      .join('\n');
+  return { cluster, report, rehearse, doubts, savePlan, move: (...plan) => rehearse(`reassign ${savePlan(...plan)}`) };
 }
 
 describe('a setting that the copy lacks', () => {
@@ -173,7 +179,7 @@ describe('what full ISRs do not prove', () => {
     expect(await (await copyOf(onlyOne)).rehearse('lose 1')).toMatch(
       /^Verdict: unknown\n.*: control.plane.listener.name\n/,
     );
-    expect(await (await copyOf(withLines(text, ...lines))).rehearse('lose 1')).toMatch(/^Verdict: safe\n/);
+    expect(await (await copyOf(withLines(text, ...lines))).rehearse('lose 1')).not.toContain('control.plane');
   });
 
   test('a format without leader epochs', async () => {
@@ -285,15 +291,17 @@ describe('a broker that gains a role', () => {
 
   test('makes a plan unknown if it has another setting for the topic', async () => {
     const { move } = await copyOf(await savedText('', shorter(4)));
-    expect(await move([1, 2, 4])).toMatch(/^Verdict: unknown.*Broker 4 gets a new role.*retention\.ms=3600000/s);
+    expect(await move([1, 2, 4])).toMatch(/^Verdict: unknown.*Broker 4 can become the leader.*retention\.ms=3600000/s);
     expect(await move([2, 1, 3])).toMatch(/^Verdict: safe/);
   });
 
-  test('makes a loss and a restart unknown, unless the topic has its own value', async () => {
-    const { cluster, rehearse } = await copyOf(await savedText('', shorter(2)));
+  test('makes a loss, a restart and the tolerance unknown, unless the topic has its own value', async () => {
+    const { cluster, rehearse, doubts } = await copyOf(await savedText('', shorter(2)));
+    expect(doubts()).toMatch(/Broker 2 can become the leader of a.*retention\.ms=3600000/);
     expect(await rehearse('lose 3')).toMatch(/^Verdict: safe/);
     for (const action of ['lose 1', 'restart']) expect(await rehearse(action)).toMatch(/^Verdict: unknown.*Broker 2/s);
     await cluster.ok(`kafka-configs ${server} --alter --topic a --add-config retention.ms=604800000`);
+    expect(doubts()).not.toContain('Broker 2');
     expect(await rehearse('lose 1')).toMatch(/^Verdict: safe/);
   });
 });
@@ -303,30 +311,50 @@ describe('the machines of a cluster', () => {
   const inRacks = async () => withHosts(await savedText('--broker-config broker.rack=r{id}')).replaceAll('=r4', '=r1');
 
   test('a lost rack takes the controllers on its hosts along', async () => {
-    const text = (await inRacks()).replaceAll('101@localhost', '101@kafka1');
-    const lose = async (saved) => (await copyOf(saved)).rehearse('lose --rack r1');
-    expect(await lose(text)).toMatch(/^Verdict: safe.*machines of the rack: 101\n/s);
-    expect(await lose(text.replaceAll('102@localhost', '102@kafka4.example'))).toMatch(/^Verdict: not safe/);
-    const dynamic = withLines(await inRacks(), 'controller.quorum.bootstrap.servers=kafka1:9093,c2:9093,c3:9093');
-    expect(await lose(dynamic)).toMatch(/^Verdict: unknown.*unknown ids/s);
+    const text = (await inRacks()).replaceAll('101@localhost', '101@kafka1').replaceAll('102@localhost', '102@kafka2');
+    const copyWith103 = (host) => copyOf(text.replaceAll('103@localhost', `103@${host}`));
+    const spread = await copyWith103('kafka3');
+    expect(await spread.rehearse('lose --rack r1')).toMatch(/^Verdict: safe.*machines of the rack: 101\n/s);
+    expect(await (await copyWith103('kafka4.example')).rehearse('lose --rack r1')).toMatch(/^Verdict: not safe/);
+    expect(await (await copyWith103('other')).rehearse('lose --rack r1')).toMatch(/^Verdict: unknown.*their racks/s);
+    expect(spread.doubts('power', 1)).not.toContain('Voters run');
+    expect(spread.doubts('power', 2)).toMatch(/Voters run on the brokers' machines.*: 2/);
+    expect(spread.doubts('crash', 2)).not.toContain('Voters run');
+  });
+
+  test('one power failure can hit two brokers, or a broker and ZooKeeper', async () => {
+    const text = withHosts(await savedText('--profile 3.9-zk')).replaceAll('kafka3.example:9092', 'kafka2:9093');
+    const { doubts } = await copyOf(withLines(text, 'zookeeper.connect=kafka1:2181/kafka'));
+    expect(doubts('power')).toMatch(/share a host.*: 2, 3\nVoters run on the brokers' machines.*: 1/);
+    expect(doubts('crash')).not.toMatch(/share a host|Voters run/);
+    expect(doubts('crash', 2)).toContain('2 failures are enough if they hit ZooKeeper');
   });
 
   test.each(['localhost', 'kafka1.example'])('a next leader that advertises %s is doubtful', async (host) => {
     const text = withHosts(await savedText()).replace(/^ {2}advertised\.listeners=.*kafka2.*/m, (line) =>
       line.replaceAll('kafka2.example', host),
     );
-    expect(await (await copyOf(text)).rehearse('lose 1')).toMatch(/^Verdict: unknown.*advertise localhost.*\b2\b/s);
+    const { rehearse, doubts } = await copyOf(text);
+    expect(await rehearse('lose 1')).toMatch(/^Verdict: unknown.*advertise localhost.*\b2\b/s);
+    expect(doubts()).toMatch(/advertise localhost.*\b2\b/);
   });
 });
 
-test('saved text of a ZooKeeper cluster is safe only if the answers of all brokers agree', async () => {
-  const whole = await savedText('--profile 3.9-zk');
-  const [answer] = /^Topic: a.*\n.*\n/m.exec(whole);
-  const text = answer + whole.replaceAll(answer, '');
-  const verdictWith = async (...answers) => (await copyOf(answers.join('') + text)).rehearse('lose 1');
-  expect(await verdictWith(answer, answer)).toMatch(/^Verdict: unknown.*old ISRs.*kafka-topics --bootstrap-server/s);
-  expect(await verdictWith(answer, answer, answer)).toMatch(/^Verdict: safe/);
-  expect(await verdictWith(answer.replace('Isr: 1,2,3', 'Isr: 1,2'), answer, answer)).toMatch(/^Verdict: unknown/);
-  const ofOneBroker = `$ kafka-topics ${server} --describe\n${answer}`;
-  expect(await verdictWith(ofOneBroker, ofOneBroker, ofOneBroker)).toMatch(/^Verdict: unknown/);
+test('saved text of a ZooKeeper cluster is never safe, even with an equal answer for each broker', async () => {
+  const text = await savedText('--profile 3.9-zk');
+  const [answer] = /^Topic: a.*\n.*\n/m.exec(text);
+  const answers = [9092, 9093, 9094, 9095].map(
+    (port) => `$ kafka-topics --bootstrap-server localhost:${port} --describe\n${answer}`,
+  );
+  const { report, rehearse, doubts } = await copyOf(text + answers.join(''));
+  const verdict = await rehearse('lose 1');
+  expect(verdict).toMatch(/^Verdict: unknown\n/);
+  for (const each of [report, verdict, doubts()]) expect(each).toMatch(/old ISRs.*--like\sHOST:9092/s);
+});
+
+test("the tolerance is unknown with a lagging node, or without the brokers' settings", async () => {
+  const late = ['controller kill 103', 'clock advance 3s'].map((words) => `kafka-lab ${words}`);
+  const text = await savedText('', 'kafka-lab clock advance 1s', ...late);
+  const { doubts } = await copyOf(text.replaceAll(/^(?:All configs| {2}\S+=).*\n/gm, ''));
+  expect(doubts()).toMatch(/the settings of brokers and topics.*lag behind the KRaft leader.*: 103/s);
 });

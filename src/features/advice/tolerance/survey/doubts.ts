@@ -3,7 +3,7 @@ import type { Phrase } from '../../../../base/text/phrase';
 import { brokersWithFewControllers } from '../../../../sim/cluster/kraft/controllerSearch';
 import { isElrEnabled } from '../../../../sim/cluster/kraft/features';
 import { lacksMuch } from '../../../../sim/log/largeCopies';
-import type { ClusterNode } from '../../../../sim/model/cluster';
+import type { ClusterNode, Partition } from '../../../../sim/model/cluster';
 import { brokerSetting } from '../../../../sim/model/effectiveConfig';
 import { parseFault } from '../../../../sim/model/faults';
 import { type FactKind, type Knowledge, knowledgeOf } from '../../../../sim/model/knowledge';
@@ -11,7 +11,13 @@ import { isCutBy } from '../../../../sim/model/links';
 import { isBroker } from '../../../../sim/model/liveness';
 import type { ClusterView } from '../../../../sim/model/turn';
 import { fewControllersText, gapTexts } from '../../../../sim/story/knowledgeText';
-import { settingUnknowns } from '../../../common/command/cluster/copyDoubts';
+import {
+  basicFacts,
+  finishedMoveUnknowns,
+  laggingNodeUnknowns,
+  settingUnknowns,
+} from '../../../common/command/cluster/copyDoubts';
+import { differingSettingUnknowns, type GainedRole } from '../../../common/command/cluster/gainedRoles';
 import { type FailureKind, type Goal, isRackKind } from '../terms';
 import type { Places } from './places';
 
@@ -25,15 +31,7 @@ export interface Doubt {
 }
 
 /** The facts about a real cluster that can lower every number. */
-const decidingFacts: readonly FactKind[] = [
-  'wholeSource',
-  'release',
-  'brokers',
-  'minIsr',
-  'uncleanElection',
-  'controllerRoles',
-  'quorum',
-];
+const decidingFacts: readonly FactKind[] = [...basicFacts, 'release', 'uncleanElection', 'controllerRoles'];
 
 /** A producer gives up after this time (delivery.timeout.ms). */
 const producerPatienceMs = 120_000;
@@ -41,7 +39,10 @@ const producerPatienceMs = 120_000;
 /** @param isAboutAllTopics the question names no topic */
 export function* doubtsAbout(view: ClusterView, places: Places, isAboutAllTopics: boolean): Iterable<Doubt> {
   const knowledge = knowledgeOf(view);
-  if (knowledge) yield* doubtsAboutCopy(view, knowledge, isAboutAllTopics);
+  if (knowledge) {
+    yield* doubtsAboutCopy(view, knowledge, isAboutAllTopics);
+    yield* doubtsAboutMachines(knowledge, places);
+  }
   if (hasOtherFaults(view)) yield { text: ['The search leaves out slow links, cut-off clients and faults of disks.'] };
   if (view.nodes().some((node) => isStartingBroker(node) && (view.catchUpTimeMs() > 0 || lacksMuch(view, node.id))))
     yield { text: ['The search leaves out the time that a starting broker needs to catch up.'] };
@@ -66,8 +67,13 @@ function* doubtsAboutCopy(view: ClusterView, knowledge: Knowledge, isAboutAllTop
   const textsAbout = (kinds: readonly FactKind[]): readonly Phrase[] => [
     ...gapTexts({ ...knowledge, facts: Object.fromEntries(kinds.map((kind) => [kind, knowledge.facts[kind]])) }),
   ];
-  for (const text of textsAbout(isAboutAllTopics ? [...decidingFacts, 'topics'] : decidingFacts)) yield { text };
-  for (const { text } of settingUnknowns(view, { mayStop: () => true, mayLead: () => true })) yield { text };
+  for (const text of textsAbout(decidingFacts.filter((fact) => fact !== 'topics' || isAboutAllTopics))) yield { text };
+  const unknowns = [
+    ...settingUnknowns(view, { mayStop: () => true, mayLead: () => true }),
+    ...laggingNodeUnknowns(knowledge.quorumLag ?? []),
+    ...finishedMoveUnknowns(view),
+  ];
+  for (const { text } of unknowns) yield { text };
   if (knowledge.facts.racks === 'missing')
     yield {
       text: ['The imported cluster lacks the racks of some brokers.'],
@@ -80,6 +86,46 @@ function* doubtsAboutCopy(view: ClusterView, knowledge: Knowledge, isAboutAllTop
         'kafka-lab assumes the ELR, which an upgraded cluster may lack. An import from the running cluster reads it.',
       ],
     };
+}
+
+/** The search gives each node a machine of its own. */
+function* doubtsAboutMachines(knowledge: Knowledge, places: Places): Iterable<Doubt> {
+  const { brokersSharingMachine, voterCountsBesideBrokers = [] } = knowledge;
+  const hitsMachine = (kind: FailureKind) => kind === 'power' || kind === 'any';
+  if (brokersSharingMachine)
+    yield {
+      text: ['These brokers share a host, so one power failure can hit several: {0}', brokersSharingMachine.join(', ')],
+      affects: (kind, _, failureCount) => hitsMachine(kind) && failureCount > 0,
+    };
+  const machineCount = machinesWith(places.failuresToLoseMajority ?? Infinity, voterCountsBesideBrokers);
+  if (machineCount !== undefined)
+    yield {
+      text: [
+        "Voters run on the brokers' machines. Power failures that can stop a broker and all elections: {0}",
+        machineCount,
+      ],
+      affects: (kind, goal, failureCount) => hitsMachine(kind) && goal !== 'lose' && failureCount >= machineCount,
+    };
+}
+
+/** The fewest machines that together have this many voters. Undefined if all of them have fewer. */
+function machinesWith(voterCount: number, countsByMachine: readonly number[]): number | undefined {
+  let sum = 0;
+  for (const [index, count] of countsByMachine.toSorted((one, other) => other - one).entries()) {
+    sum += count;
+    if (sum >= voterCount) return index + 1;
+  }
+  return undefined;
+}
+
+/** Failures can make any replica the leader, and the search ends long before a shorter retention has an effect. */
+export function doubtsAboutLeaders(view: ClusterView, partitions: Iterable<Partition>): readonly Doubt[] {
+  function* possibleLeaders(): Iterable<GainedRole> {
+    for (const { topic, replicas, leader } of partitions) {
+      for (const broker of replicas) yield { topic, broker, earlierLeader: leader };
+    }
+  }
+  return differingSettingUnknowns(view, possibleLeaders()).map(({ text }) => ({ text }));
 }
 
 function* doubtsAboutTimeouts(view: ClusterView): Iterable<Doubt> {

@@ -16,7 +16,7 @@ import type { Blueprint } from './blueprint';
 import { firstTopic } from './comingTopics';
 import { conditionOf } from './condition';
 import { type Dependency, dependenciesOf, whyNotCounted } from './dependencies';
-import { type Doubt, doubtsAbout } from './doubts';
+import { type Doubt, doubtsAbout, doubtsAboutLeaders } from './doubts';
 import { fitsSearch, PartitionReader } from './partitionReader';
 import { type GivenRacks, Places } from './places';
 import type { ShapeGroup } from './survey';
@@ -68,8 +68,10 @@ export function readSubject(view: ClusterView, name: string | undefined, options
   const notes: Phrase[] = [];
   const votersRack = places.decidingRackWithoutBrokers;
   if (votersRack !== undefined) notes.push(['The rack {0} has no broker, but elections stop if it fails.', votersRack]);
-  if (options.comingReplicaCount === undefined) doubts.push(...addPartitions(survey, partitionsNamed(view, name)));
-  else survey.addComing(name!, options.comingReplicaCount);
+  if (options.comingReplicaCount === undefined) {
+    doubts.push(...addPartitions(survey, partitionsNamed(view, name)));
+    doubts.push(...doubtsAboutLeaders(view, partitionsNamed(view, name)));
+  } else survey.addComing(name!, options.comingReplicaCount);
 
   const isCopy = knowledgeOf(view) !== undefined;
   const hasTopic = view.topics().some((topic) => !topic.deleting && !isInternalTopic(topic.name));

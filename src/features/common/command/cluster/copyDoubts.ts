@@ -1,23 +1,53 @@
 import { partitionText } from '../../../../base/protocol/topicPartition';
-import type { Phrase } from '../../../../base/text/phrase';
+import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { minInsyncReplicas } from '../../../../sim/model/effectiveConfig';
-import { knowledgeOf } from '../../../../sim/model/knowledge';
+import { type FactKind, knowledgeOf } from '../../../../sim/model/knowledge';
 import { isController } from '../../../../sim/model/liveness';
 import { isIsrTooSmall } from '../../../../sim/model/partitionHealth';
 import type { ClusterView } from '../../../../sim/model/turn';
-import { fewControllersText } from '../../../../sim/story/knowledgeText';
+import { commandsThatPrint, fewControllersText } from '../../../../sim/story/knowledgeText';
 
 /** What no verdict on a real cluster covers. */
 export const uncheckedOnCopyText: Phrase = [
   'Not checked: load, network, hardware, logins, clients, changes since the import.',
 ];
 
-export interface SettingUnknown {
-  readonly fact: 'controllerAddresses' | 'brokerAddresses' | 'release';
+/** Something that a verdict depends on, and that a rehearsal or `tolerance` does not know. */
+export interface Unknown {
+  readonly fact:
+    | FactKind
+    | 'absentBrokers'
+    | 'laggingBrokers'
+    | 'quorumLag'
+    | 'controllerAddresses'
+    | 'brokerAddresses'
+    | 'brokerSettings'
+    | 'controllerMachines'
+    | 'oldMetadata'
+    | 'movingPartitions'
+    | 'earlierRelease'
+    | 'droppedSettings'
+    | 'freeSpace'
+    | 'hiddenCopy'
+    | 'writeRate';
   readonly text: Phrase;
-  /** No command could end the doubt. */
-  readonly commands: readonly [];
+  /** The commands that print the fact on the real cluster. */
+  readonly commands: readonly string[];
 }
+
+/**
+ * The facts that every verdict depends on. The last active controller answers the other tools even after it has lost
+ * its majority, so only `quorum` shows that leaders can be elected.
+ */
+export const basicFacts: readonly FactKind[] = [
+  'wholeSource',
+  'topics',
+  'brokers',
+  'settings',
+  'minIsr',
+  'reassignments',
+  'quorum',
+];
 
 /** The brokers that an action concerns. */
 export interface Concerned {
@@ -28,15 +58,15 @@ export interface Concerned {
 }
 
 /** What the settings of a real cluster leave in doubt, and the simulation of its copy cannot show. */
-export function settingUnknowns(view: ClusterView, { mayStop, mayLead }: Concerned): readonly SettingUnknown[] {
+export function settingUnknowns(view: ClusterView, { mayStop, mayLead }: Concerned): readonly Unknown[] {
   const {
     fewControllers = [],
     unprovedAddresses = [],
     misleadingAddresses = [],
     mayLackMinIsrCap,
   } = knowledgeOf(view) ?? {};
-  const unknowns: SettingUnknown[] = [];
-  const add = (fact: SettingUnknown['fact'], text: Phrase) => unknowns.push({ fact, text, commands: [] });
+  const unknowns: Unknown[] = [];
+  const add = (fact: Unknown['fact'], text: Phrase) => unknowns.push({ fact, text, commands: [] });
   if (fewControllers.length > 0 && view.nodes().some((node) => isController(node) && mayStop(node.id)))
     add('controllerAddresses', fewControllersText(fewControllers));
   const unproved = unprovedAddresses.filter(mayLead);
@@ -67,4 +97,25 @@ function partitionBelowMinimum(view: ClusterView): string | undefined {
         return partitionText(partition);
   }
   return undefined;
+}
+
+/** @param ids the nodes that lagged in the real cluster's metadata log */
+export function laggingNodeUnknowns(ids: readonly number[]): readonly Unknown[] {
+  if (ids.length === 0) return [];
+  const text: Phrase = [
+    'These nodes lag behind the KRaft leader, or have stopped fetching: {0}. They may fail to vote or drop out.',
+    ids.join(', '),
+  ];
+  return [{ fact: 'quorumLag', text, commands: commandsThatPrint('quorum') }];
+}
+
+/** The reassignments of the real cluster, if they have finished in the simulation. */
+export function finishedMoveUnknowns(view: ClusterView): readonly Unknown[] {
+  const count = knowledgeOf(view)?.movingPartitions ?? 0;
+  if (count === 0 || [...view.reassigningPartitions()].flat().length >= count) return [];
+  const text: Phrase = [
+    'The real cluster was reassigning {0}. It is unknown whether that has finished.',
+    countPhrase(count, 'partition'),
+  ];
+  return [{ fact: 'movingPartitions', text, commands: commandsThatPrint('reassignments') }];
 }

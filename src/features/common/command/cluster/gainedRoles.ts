@@ -1,12 +1,12 @@
-import { firstNames, type Phrase } from '../../../base/text/phrase';
-import { effectiveConfigs } from '../../../sim/cluster/configs/brokerConfigState';
-import type { ConfigTexts } from '../../../sim/cluster/configs/configValue';
-import { topicDefaults } from '../../../sim/cluster/configs/topicDefaults';
-import { brokerConfigState, catalogOf } from '../../../sim/cluster/nodeConfigs';
-import { isBroker } from '../../../sim/model/liveness';
-import type { StoredCluster } from '../../../sim/model/storedCluster';
-import type { ClusterView } from '../../../sim/model/turn';
-import type { Unknown } from './verdict';
+import { firstNames, type Phrase } from '../../../../base/text/phrase';
+import { effectiveConfigs } from '../../../../sim/cluster/configs/brokerConfigState';
+import type { ConfigTexts } from '../../../../sim/cluster/configs/configValue';
+import { topicDefaults } from '../../../../sim/cluster/configs/topicDefaults';
+import { brokerConfigState, catalogOf } from '../../../../sim/cluster/nodeConfigs';
+import { isBroker } from '../../../../sim/model/liveness';
+import type { StoredCluster } from '../../../../sim/model/storedCluster';
+import type { ClusterView } from '../../../../sim/model/turn';
+import type { Unknown } from './copyDoubts';
 
 // A topic takes each setting that it lacks from the broker of the replica. A trial ends long before a shorter retention
 // deletes records, or a larger record is refused. So any difference counts, also in a setting that we simulate.
@@ -15,7 +15,7 @@ import type { Unknown } from './verdict';
 export interface GainedRole {
   readonly topic: string;
   readonly broker: number;
-  /** The leader before the rehearsal. The topic has worked with its settings. */
+  /** The leader before the failure or the plan. The topic has worked with its settings. */
   readonly earlierLeader: number;
 }
 
@@ -47,7 +47,7 @@ export function differingSettingUnknowns(view: ClusterView, roles: Iterable<Gain
       .map(([name, value]) => `${name}=${value}`);
     if (differing.length === 0) continue;
     const fact: Phrase = [
-      'Broker {0} gets a new role in {1}, and has other settings for it than broker {2}: {3}.',
+      'Broker {0} can become the leader of {1}, and has other settings for it than broker {2}: {3}.',
       broker,
       topic,
       earlierLeader,
