@@ -115,7 +115,10 @@ export interface ClientContext {
   readonly clientId: string;
   /** The prefix of its log lines: "[AdminClient clientId=adminclient-1] ". */
   readonly logPrefix: string;
-  /** The client warns if a bootstrap address does not answer for this time, ms. Only producers and consumers set it. */
+  /**
+   * The client warns "Bootstrap broker ... disconnected" if a bootstrap address refuses it, or does not answer for this
+   * time, ms. Missing for the admin client, which lacks that warning.
+   */
   readonly setupTimeoutMs?: number;
 }
 
@@ -142,23 +145,22 @@ export function* connectToAny(
   const { environment } = client;
   const { network, clock } = environment;
   const deadline = new RetryDeadline(clock, timeoutMs);
-  let warnAfterMs = client.setupTimeoutMs ?? Number.POSITIVE_INFINITY;
+  let warnAfterMs = client.setupTimeoutMs ?? 0;
   let lastWarningMs = clock.nowMs;
   for (let backoffMs = reconnectBackoffMs; ; backoffMs = Math.min(backoffMs * 2, reconnectBackoffMaxMs)) {
     for (const node of nodes) {
       const connection = network.connect(node);
       if (!connection) warnUnreachable(client, node.nodeId, node);
       else if (yield* isAnswering(client, connection)) return connection;
-      // A bootstrap node (negative id) that neither answers nor refuses causes a warning after the setup timeout.
-      if (
-        node.nodeId < 0 &&
-        clock.nowMs >= lastWarningMs + warnAfterMs &&
-        (connection || network.lookUp(node).dropsPackets)
-      ) {
+      // Only bootstrap nodes have negative ids.
+      if (node.nodeId >= 0 || client.setupTimeoutMs === undefined) continue;
+      const isRefused = !connection && !network.lookUp(node).dropsPackets;
+      const hasTimedOut = !isRefused && clock.nowMs >= lastWarningMs + warnAfterMs;
+      if (isRefused || hasTimedOut) {
         const text = nodeText(node, clientVersions[environment.profile.toolVersion]);
         logWithPrefix(client, 'WARN', `Bootstrap broker ${text} disconnected`, networkClientLogger);
-        [lastWarningMs, warnAfterMs] = [clock.nowMs, Math.min(2 * warnAfterMs, setupTimeoutMaxMs)];
       }
+      if (hasTimedOut) [lastWarningMs, warnAfterMs] = [clock.nowMs, Math.min(2 * warnAfterMs, setupTimeoutMaxMs)];
     }
     for (const { nodeId: id } of nodes)
       environment.noteSetback?.(id < 0 ? { kind: 'bootstrap' } : { kind: 'broker', id });

@@ -9,6 +9,7 @@ import {
   type ClientContext,
   connectToAny,
   resolveBootstrap,
+  setupTimeoutOf,
   warnUnreachable,
 } from './bootstrap';
 import { unsupportedApiError } from './callNames';
@@ -48,6 +49,7 @@ export class LegacyAdminClient {
         addresses: addresses.value,
         clientId,
         logPrefix: `[LegacyAdminClient clientId=${clientId}] `,
+        setupTimeoutMs: setupTimeoutOf(properties),
       }),
     );
   }
