@@ -54,6 +54,19 @@ describe('compare', () => {
     expect(differencesAfter(groups, command, { err: [] })).toMatchObject([{ stream: 'stderr' }]);
   });
 
+  test('finds a warning too many or too few in the recording that repeats each command', () => {
+    const { path } = recordings().find(({ profile, name }) => `${profile}/${name}` === '4.3-kraft/one-server-down')!;
+    const transcript = readTranscript(path);
+    const producer = commandsOf(transcript).find(({ err }) => /Producer .*Bootstrap broker/.test(err[1] ?? ''))!;
+    const streamsFor = (err: readonly string[]) =>
+      new Comparison(transcript, '4.3-kraft/one-server-down')
+        .compare(producer, { ...producer, err })
+        .map(({ stream }) => stream);
+    expect([[], producer.err].map(streamsFor)).toEqual([[], []]);
+    expect(streamsFor([...producer.err, ...producer.err])).toEqual(['warnings']);
+    expect(streamsFor(producer.err.slice(0, 1))).toEqual(['warnings']);
+  });
+
   test('finds one real id for which the simulator prints two different ids', () => {
     const describe = (id: string) => ({ ...command, out: [`Topic: t\tTopicId: ${id}\tPartitionCount: 1`] });
     const comparison = new Comparison(groups);

@@ -3,7 +3,7 @@ import { maskOutput } from '../../src/features/course/labs/masks/masks';
 import { topicsPlacedAtRandom } from '../../src/features/course/labs/masks/placedAtRandom';
 import { RandomIds } from '../../src/features/course/labs/masks/randomIds';
 import { type ChanceAnswer, chanceAnswers } from './chance';
-import { withEachWarningOnce } from './connectionWarnings';
+import { everyWarningIn, withEachWarningOnce } from './connectionWarnings';
 import { knownDifferences } from './knownDifferences';
 import { type Command, commandsOf, type Transcript } from './transcript';
 
@@ -12,7 +12,7 @@ export type Answer = Pick<Command, 'out' | 'err' | 'endsLine'> & { readonly exit
 
 export interface Difference {
   readonly command: string;
-  readonly stream: 'stdout' | 'stderr' | 'line end' | 'exit code';
+  readonly stream: 'stdout' | 'stderr' | 'warnings' | 'line end' | 'exit code';
   readonly real: string;
   readonly simulator: string;
 }
@@ -29,6 +29,8 @@ export class Comparison {
   private hasControllerMoved = false;
   private readonly randomlyPlacedTopics: ReadonlySet<string>;
   private readonly comparesCauses: boolean;
+  /** The commands of a recording that repeats each, to show which warnings chance allows. Otherwise empty. */
+  private readonly samplesOfWarnings: readonly Command[];
 
   /** @param recording its name with the profile, such as `3.9-zk/members`, to find its random parts in chance.ts */
   constructor(
@@ -37,6 +39,7 @@ export class Comparison {
   ) {
     this.randomlyPlacedTopics = topicsPlacedAtRandom(commandsOf(transcript));
     this.comparesCauses = transcript.hasCauses;
+    this.samplesOfWarnings = recording.endsWith('/one-server-down') ? commandsOf(transcript) : [];
   }
 
   /** Handles a fault of the recording. It makes more parts of the following answers random. */
@@ -81,6 +84,9 @@ export class Comparison {
       ['err', 'stderr'],
     ] as const)
       differ(name, read(command[stream], command, this.realIds), read(other[stream], other, this.otherIds));
+    const samples = this.samplesOfWarnings.filter((each) => each.text === text).map(({ err }) => everyWarningIn(err));
+    if (samples.length > 0 && !samples.includes(everyWarningIn(other.err)))
+      differ('warnings', [...new Set(samples)].join('\nor\n'), everyWarningIn(other.err));
     differ('line end', String(command.endsLine), String(other.endsLine));
     differ('exit code', String(command.exitCode), String(other.exitCode));
     return differences;

@@ -17,3 +17,11 @@ export function withEachWarningOnce(lines: readonly string[]): readonly string[]
     .map((line) => (coordinatorNodeId.test(line) ? line.replace(/\d+/g, 'N') : line));
   return [...[...new Set(warnings)].sort(), ...lines.filter((line) => !failedConnection.test(line))];
 }
+
+/** All warnings of the network client, in order and with each repetition. They lose their times and the group's number. */
+export function everyWarningIn(lines: readonly string[]): string {
+  return lines
+    .flatMap((line) => /WARN .*(?= \(org\.apache\.kafka\.clients\.NetworkClient\)$)/.exec(line)?.[0] ?? [])
+    .join('\n')
+    .replace(/console-consumer-\d+/g, 'console-consumer-N');
+}
