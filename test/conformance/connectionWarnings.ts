@@ -18,7 +18,7 @@ export function withEachWarningOnce(lines: readonly string[]): readonly string[]
   return [...[...new Set(warnings)].sort(), ...lines.filter((line) => !failedConnection.test(line))];
 }
 
-/** All warnings of the network client, in order and with each repetition. They lose their times and the group's number. */
+/** All warnings of the network client, with each repetition. They lose their times and the group's number. */
 export function everyWarningIn(lines: readonly string[]): string {
   return lines
     .flatMap((line) => /WARN .*(?= \(org\.apache\.kafka\.clients\.NetworkClient\)$)/.exec(line)?.[0] ?? [])
