@@ -22,6 +22,8 @@ const withoutForecast = (statement: Statement): Statement => ({ ...statement, fo
 const minIsr = '--config min.insync.replicas=2';
 const allowUnclean =
   'kafka-configs --bootstrap-server localhost:9094 --alter --topic t --add-config unclean.leader.election.enable=true';
+const throttleLeader =
+  'kafka-configs --bootstrap-server localhost:9094 --alter --broker 1 --add-config leader.replication.throttled.rate=1';
 
 describe('the judge finds a known omission, and none in the present screens', () => {
   test.each<[string, Walk, (statement: Statement) => Statement, readonly string[]]>([
@@ -50,6 +52,16 @@ describe('the judge finds a known omission, and none in the present screens', ()
       ),
       withoutForecast,
       [expect.stringContaining('t-0 is under-replicated after'), expect.stringContaining('t-0 loses records after')],
+    ],
+    [
+      'a throttled follower that is in sync when retention has deleted what it lacks',
+      fixedWalk(
+        '--profile 3.9-kraft',
+        '1:2 --config retention.ms=200000 --config leader.replication.throttled.replicas=*',
+        `${throttleLeader}, broker stop 2, produce t a1, broker start 2, clock advance 30s`,
+      ),
+      withoutForecast,
+      [expect.stringContaining('t-0 is healthy after')],
     ],
     [
       'a first line that counts the smaller outage',

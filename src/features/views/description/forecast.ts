@@ -17,7 +17,7 @@ import { isReplayed } from '../../../storage/sessions/openSessions';
 import { isUnreachable } from '../../common/command/cluster/clientReach';
 import { byPartitionName } from '../../common/command/cluster/partitionKeys';
 import { allowsQuickTrial } from '../../common/command/cluster/trialLimit';
-import { waitOnCopy } from '../../common/command/cluster/waitOnCopy';
+import { isBusy, waitOnCopy } from '../../common/command/cluster/waitOnCopy';
 import type { CliContext } from '../../common/command/context';
 import { nodeObstacle } from '../../common/obstacles/nodeObstacles';
 import type { AlikePartitions } from './description';
@@ -96,8 +96,9 @@ function hasTrouble(view: StoredCluster): boolean {
   return describePartitions(view).some(({ effect }) => effect !== 'healthy');
 }
 
-/** Most periodic timers, such as that of retention, change no leader and no ISR. */
+/** Most periodic timers change no leader and no ISR. But retention can delete all that a throttled follower lacks. */
 function hasChangingTimer(view: StoredCluster): boolean {
+  if (isBusy(view)) return true;
   const awaitsPreferred = ({ leader, replicas: [first], isr }: AlikePartitions): boolean =>
     leader !== first && isr.includes(first!);
   return dueEvents(view, view.nowMs).some(({ atMs, cause, periodic }) => {
