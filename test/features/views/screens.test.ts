@@ -219,3 +219,10 @@ test("status names the way back while a lab hides the user's cluster", async () 
   await piped('kafka-lab lab quit');
   expect(await hint({ showsOutput: true })).not.toContain('Back to');
 });
+
+test('status names the release once, and with --all also the id of the cluster', async () => {
+  const { piped } = await clusterWith(1);
+  const linesAboutRelease = async (line) => (await piped(line)).match(/^Kafka 4\.3.*/gm);
+  expect(await linesAboutRelease('kafka-lab status')).toEqual([expect.stringContaining('controller 101')]);
+  expect(await linesAboutRelease('kafka-lab status --all')).toEqual([expect.stringMatching(/, cluster \S{22}$/)]);
+});

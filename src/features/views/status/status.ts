@@ -28,7 +28,7 @@ import { descriptionOf } from '../description/headline';
 import { statusLines } from './draw';
 import { lastEvents, toldEvents } from './events';
 import { largeStatusLines } from './largeStatus';
-import { inFooter, noOmissions } from './omissions';
+import { inFooter } from './omissions';
 import { type ClusterOverview, clusterOverview } from './overview';
 import { withTimerPlan } from './scheduled';
 import { layoutOfList, layoutWithAll, type StatusLayout } from './screen';
@@ -132,7 +132,7 @@ export async function printStatus(
       const wantsList = problems || (selection !== undefined && topics.length === 1) || listedCount <= 1;
       const screen = (): readonly string[] => {
         if (!Number.isFinite(rows))
-          return draw({ omitted: all ? noOmissions : new Set(inFooter), partitions: listedCount });
+          return draw({ omitted: new Set(all ? (['footer'] as const) : inFooter), partitions: listedCount });
         const whole =
           wantsList || listedCount === overview.partitionCount ? layoutWithAll(listedCount, rows, fits) : undefined;
         if (whole) return draw(whole);
