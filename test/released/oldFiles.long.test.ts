@@ -52,7 +52,7 @@ test(
     let linkCount = 0;
     const property = fc.asyncProperty(walks(30), fc.boolean(), async ({ init, steps }, losesPower) => {
       const sender = new OldUser();
-      sender.run(withManualClock(init));
+      sender.run(`${init.replace(' --clock live', '')} --clock manual`);
       for (const { line, input } of steps)
         sender.run(withManualClock(losesPower ? withPowerFailure(line) : line), input);
       const { stdout: link, exitCode } = sender.run('kafka-lab share');
