@@ -50,7 +50,8 @@ async function judgeDisplacedLeaders({ cluster, expect }: Hearing, claim: Displa
 
 /** Each fix of a page, with its commands and the lines below them. */
 function shownRemovals(page: string) {
-  const fixes = page.matchAll(/^(Fix\b.*)\n((?: {4}\$ .*\n)+)((?: {4}.*\n)*)/gm);
+  // A fix that elects a leader may have the same commands, but its price is that of its own partition.
+  const fixes = page.matchAll(/^(Fix\b(?!.*: broker \d+ leads).*)\n((?: {4}\$ .*\n)+)((?: {4}.*\n)*)/gm);
   return Array.from(fixes, ([, introduction, commands, outcome]) => ({
     introduction: introduction!,
     commands: commands!.replace(/^ *\$ /gm, '').trimEnd(),
@@ -102,14 +103,27 @@ async function judgeSameRepairs({ cluster, answer, expect }: PartitionHearing, o
   const line = `Topic: ${topic} Partition: ${partition} Leader: ${leader} Replicas: ${replicas}`.replaceAll(' ', '␠');
   const ofLine: readonly Diagnosis[] = (await cluster.json(`explain --line ${line}`)).diagnoses;
   const expected = answer.waysOut.map(({ command, then = [] }) => [command, ...then]);
-  for (const { subject, repairs } of [...ofCluster, ...ofLine]) {
+  for (const { subject, repairs, troubles = [] } of [...ofCluster, ...ofLine]) {
     if (subject !== cluster.name) continue;
     const offered = repairs.filter(({ kind }) => kind !== 'earlier-id').map(({ commands }) => commands);
-    expect('all pages have the same repairs', JSON.stringify(offered) === JSON.stringify(expected), {
-      offered,
-      expected,
-    });
+    const isAboutOthersToo = troubles.some((each) => each.partition !== subject);
+    const areSame = isAboutOthersToo
+      ? addsOnlySteps(offered, expected)
+      : JSON.stringify(offered) === JSON.stringify(expected);
+    expect('all pages have the same repairs', areSame, { offered, expected });
   }
+}
+
+type Fix = Diagnosis['repairs'][number]['commands'];
+
+/** A fix for several partitions can have further steps and brokers, which only the other partitions need. */
+function addsOnlySteps(forSeveral: readonly Fix[], forOne: readonly Fix[]): boolean {
+  const includes = (longer: Fix, shorter: Fix) =>
+    shorter.every((step) => longer.some((words) => step.every((word) => words.includes(word))));
+  return (
+    forOne.every((own) => forSeveral.some((each) => includes(each, own))) &&
+    forSeveral.every((each) => forOne.some((own) => includes(each, own)))
+  );
 }
 
 /** Rehearses the death of the judged partition's leader, and then lets it happen. */
