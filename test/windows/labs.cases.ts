@@ -38,7 +38,7 @@ test('a learner solves an exercise in cmd, and skips another', async (computer) 
   await computer.type('kafka-lab practice keep-for-days --seed 1');
   const [, command] = (await computer.type('kafka-lab lab solution')).split(/\r?\n/);
   await computer.type(command.trim());
-  assert.match(await computer.type('kafka-lab lab check'), /Right/);
+  assert.match(await computer.type('kafka-lab lab check'), /✓ Done with the solution/);
   await computer.type('kafka-lab practice moves --seed 1');
   assert.match(await computer.type('kafka-lab lab skip'), /2\/\d+ +Kafka/);
   await computer.type('kafka-lab practice quit');
