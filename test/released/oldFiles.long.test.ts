@@ -9,8 +9,8 @@ import { isLong, printFigure } from '../long';
 import { planText, type Step, walks } from '../property/commands';
 import { runnerOfRelease } from './runners';
 
-/** The commit of release 3.0.0. */
-const lastRelease = '8f94f7eb';
+/** The commit of release 4.0.0. */
+const lastRelease = '00f0df749';
 const walkCount = Number(process.env.KAFKA_LAB_WALKS ?? (isLong ? 60 : 10));
 const hourMs = 3_600_000;
 

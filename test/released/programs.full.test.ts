@@ -51,7 +51,7 @@ test("the README's script is a test that sees the failover", () => {
   expect([stdout.match(/Leader: \d/g), stderr, exitCode]).toEqual([['Leader: 1', 'Leader: 2'], '', 0]);
 });
 
-const [script, firstTest, variations, exporting, toLab, inOwnShell, standIn] = blocksOf('scripts', 'sh');
+const [script, firstTest, variations, setUp, polling, exporting, toLab, inOwnShell, standIn] = blocksOf('scripts', 'sh');
 const golden = blocksOf('scripts', 'text')[0]!;
 
 test('a golden file still matches, also in the workflow, and its script becomes a lab', () => {
@@ -70,12 +70,21 @@ test('typed commands become a test', () => {
   expect(runWith({}, `set -e\n${exporting}`)).toMatchObject({ stderr: '', exitCode: 0 });
 });
 
-test('a lab still passes lint', () => {
-  const answer = runWith(
-    { 'crash.md': blocksOf('scripts', 'markdown')[0]! },
-    'kafka-lab lab lint crash.md --yes --strict',
-  );
-  expect(answer).toEqual({ stdout: 'ok crash.md\n', stderr: '', exitCode: 0 });
+test('a set-up gives a script its cluster, variables and functions', () => {
+  const shorten = 'kafka-topics --zookeeper "$ZOOKEEPER" --describe --topic "$1"\nssh kafka2 stop\n';
+  const line = 'kafka-lab test shorten.sh --setup before.sh -- pay';
+  expect(runWith({ 'before.sh': setUp!, 'shorten.sh': shorten }, line)).toMatchObject({ stderr: '', exitCode: 0 });
+});
+
+test('a loop that polls passes in a real bash', () => {
+  const start = `${script!.split('\n')[1]}\nkafka-lab broker kill 1\n`;
+  const answer = runWith({ 'poll.sh': `${start}${polling}` }, 'kafka-lab test poll.sh --shell');
+  expect(answer, answer.stdout).toMatchObject({ stderr: '', exitCode: 0 });
+});
+
+test("a trainer's typed commands become a lab that passes lint", () => {
+  const answer = runWith({}, `set -e\n${blocksOf('trainers', 'sh')[0]}`);
+  expect(answer, answer.stdout).toMatchObject({ stdout: expect.stringContaining('ok lesson.md'), exitCode: 0 });
 });
 
 test.runIf(hasBats)('the bats file passes', () => {

@@ -62,6 +62,8 @@ const oldFiles = [
   [19, 'version19.zookeeper'],
   [20, 'version20.kraft'],
   [20, 'version20.zookeeper'],
+  [20, 'version20-4.0.0.kraft'],
+  [20, 'version20-4.0.0.zookeeper'],
 ] as const;
 
 const facts = join(import.meta.dirname, 'facts');

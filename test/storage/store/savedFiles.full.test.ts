@@ -8,10 +8,10 @@ const parts = Object.entries({
   'drills, exams and passwords': testDrillsExamsAndPasswords,
 });
 
-const latestLayout = '20';
+const latestLayout = '20-4.0.0';
 const layoutsBetween = [
   ...['11', '12', '13', '13-1.5.0', '13-1.6.0', '14', '15'],
-  ...['16', '16-1.10.0', '17', '18', '18-1.13.0', '19'],
+  ...['16', '16-1.10.0', '17', '18', '18-1.13.0', '19', '20'],
 ];
 
 // The oldest files pass through every migration and old effect. savedFiles.test.ts has the other parts of layout 10.

@@ -2,7 +2,8 @@
 # Creates versionN.saved.tar.gz: the files that a user and a learner have, and in *.txt the output of kafka-lab at that
 # time. Run it with the release of the layout (9: 85f9a6d2, 10: d2ddc9ef, 11: c6f9a94f, 12: dc031b76,
 # 13: 2a793a20, 13-1.5.0: 40aa29c9, 13-1.6.0: f2085acc, 14: 3cca2b91, 15: 8f6c0c27, 16: 50305a00,
-# 16-1.10.0: 8826106c, 17: f76e4676, 18: d69dbe97, 18-1.13.0: c31e05e3, 19: 292415b2, 20: 8f94f7eb0):
+# 16-1.10.0: 8826106c, 17: f76e4676, 18: d69dbe97, 18-1.13.0: c31e05e3, 19: 292415b2, 20: 8f94f7eb0,
+# 20-4.0.0: 00f0df749):
 #   makeSavedFiles.sh FOLDER-WITH-THE-TOOLS N
 # where the folder is what `kafka-lab env` puts on the PATH. The files of drills and exams store the path of the
 # release, so install it in a folder whose name says nothing about you.

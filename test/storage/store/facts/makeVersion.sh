@@ -4,7 +4,8 @@
 # undone command and, from layout 6 on, a cut link. Run it with the release of the layout (5: fbbe63a, 6: 84e00ec,
 # 7: bdfd2616, 8: da31673f, 9: 85f9a6d2, 10: d2ddc9ef, 11: c6f9a94f, 12: dc031b76,
 # 13: 2a793a20, 13-1.5.0: 40aa29c9, 13-1.6.0: f2085acc, 14: 3cca2b91, 15: 8f6c0c27, 16: 50305a00,
-# 16-1.10.0: 8826106c, 17: f76e4676, 18: d69dbe97, 18-1.13.0: c31e05e3, 19: 292415b2, 20: 8f94f7eb0):
+# 16-1.10.0: 8826106c, 17: f76e4676, 18: d69dbe97, 18-1.13.0: c31e05e3, 19: 292415b2, 20: 8f94f7eb0,
+# 20-4.0.0: 00f0df749):
 #   makeVersion.sh FOLDER-WITH-THE-TOOLS N
 # where the folder is what `kafka-lab env` puts on the PATH. For a later release of the same layout, N is LAYOUT-RELEASE.
 set -u
