@@ -135,6 +135,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'kafka/tools/tool',
     'kafka/tools/readToolCall',
     'kafka/parsing/parseOutcome',
+    'kafka/parsing/reading',
     'kafka/clients/environment',
     'kafka/clients/versions',
   ],
@@ -282,6 +283,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/waysIn/completion/inRound': [...forCommands, 'features/waysIn/completion', 'features/course/practice'],
   'features/waysIn/scripts': [
     ...forCommands,
+    'kafka/tools/readToolCall',
     'features/common/commandsOnPath',
     'features/course/labs',
     'features/course/share',
@@ -433,8 +435,8 @@ describe('the folders of src', () => {
   });
 
   test('host/shell cannot look up the current host: it reaches files only through its ShellSystem', () => {
-    const harmless =
-      /^(?:type \w+|currentCommand|runWithState|unseededRandom|maxInputBytes|readPackageFile|DiskFullError)$/;
+    const ofCommand = 'currentCommand|changedState|runWithState|unseededRandom';
+    const harmless = new RegExp(`^(?:type \\w+|${ofCommand}|maxInputBytes|readPackageFile|DiskFullError)$`);
     const withoutFiles = ['host/shell', 'host/interfaces', 'host/terminal/output', 'host/terminal/streams'];
     const hasNoFiles = (target: string) =>
       isIn(target, withoutFiles) ||

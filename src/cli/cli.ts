@@ -19,7 +19,7 @@ import { warnOfLoss } from '../features/common/command/hints/lossWarning';
 import { localized, useLanguageForNotices, userTranslator } from '../features/common/command/language';
 import { addAnswers, answerWord } from '../features/common/command/printing/faq';
 import { manualPath } from '../features/common/command/printing/guidePage';
-import { noteExit, usageExitCode } from '../features/common/command/reportFailure';
+import { reportExit, usageExitCode } from '../features/common/command/reportFailure';
 import { refuseIfClosedByExam } from '../features/course/exams/closedCommands';
 import { printWaitingWork } from '../features/course/exams/waitingWork';
 import { hintAtCourseElsewhere } from '../features/course/learn/workElsewhere';
@@ -276,10 +276,10 @@ export async function cli(context: CliContext): Promise<number> {
   if (context.argv.length === 0 || onlyLanguage) {
     for (const line of frontDoorLines(userTranslator(context))) context.err(line);
     if (context.streams.isTerminal(2)) printWaitingWork(context);
-    return noteExit(usageExitCode, ['It has no arguments.']);
+    return reportExit(context.streams, usageExitCode, ['It has no arguments.']);
   }
   const fail = (message: Phrase, exitCode = 1): number => {
-    noteExit(exitCode, message);
+    reportExit(context.streams, exitCode, message);
     context.err(localized(context, message));
     return exitCode;
   };
@@ -333,8 +333,8 @@ export async function cli(context: CliContext): Promise<number> {
     // A command that fails may have changed something before, and its message stays the last line.
     await report?.(/* hasSucceeded */ false);
     if (error instanceof ConditionIsFalse) return 1;
-    if (error instanceof CheckFailed) return noteExit(1);
-    if (error instanceof CliExit) return noteExit(error.exitCode);
+    if (error instanceof CheckFailed) return reportExit(context.streams, 1);
+    if (error instanceof CliExit) return reportExit(context.streams, error.exitCode);
     if (error instanceof CliRefusal || error instanceof RefusedOperation || error instanceof UnknownEncoding) {
       const exitCode = fail(error.phrase);
       const hint = typed && error instanceof RefusedOperation && refusedIdsHint(typed, argv, error.acceptedIds);
@@ -344,7 +344,7 @@ export async function cli(context: CliContext): Promise<number> {
     }
     if (error instanceof CliUsageError) return failUsage(error.problem);
     if (error instanceof ShellEndedError) return fail(error.phrase);
-    if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : noteExit(usageExitCode);
+    if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : reportExit(context.streams, usageExitCode);
     throw error;
   }
 }

@@ -1,5 +1,4 @@
-import { storedWords } from '../base/secrets/storedWords';
-import type { Message } from '../base/text/phrase';
+import { type CommandResult, ResultNotes, resultFileVariable } from '../base/text/commandResult';
 import { ColourCodes } from '../base/text/visible';
 import { printNoticeForNodes } from '../features/advice/explain/hints/notices';
 import { activityIn, currentActivity } from '../features/common/activity/current';
@@ -10,16 +9,16 @@ import {
   terminalColumns,
   wholeInput,
 } from '../features/common/command/commandStreams';
-import type { CliContext } from '../features/common/command/context';
+import type { CliContext, CommandStreams } from '../features/common/command/context';
 import { reportOldFile } from '../features/common/command/hints/oldFileHint';
 import { requireInstalledTool } from '../features/common/command/installedTool';
 import { terminalTranslator } from '../features/common/command/language';
 import { ownRows, printOwnMessage } from '../features/common/command/printing/ownText';
 import { reportFailure, reportLostOutput } from '../features/common/command/reportFailure';
-import { bashScriptAround } from '../features/common/command/scripts/bashScript';
 import { runInTurn } from '../features/common/command/scripts/inTurn';
 import { pauseWithNotice } from '../features/common/command/scripts/realWaits';
 import { runInTimeLimit } from '../features/common/command/scripts/timeLimit';
+import { stepRunOf } from '../features/common/command/toolRuns/labRun';
 import type { DockerContext } from '../features/operations/docker/call';
 import { followPendingServers, hasPendingServers } from '../features/operations/servers/pendingServers';
 import { waitForServedPorts } from '../features/waysIn/serve/servedPorts';
@@ -27,31 +26,50 @@ import { currentHost, fileSystem } from '../host/host';
 import type { CommandState } from '../host/interfaces/processes';
 import type { ToolCall, ToolResult } from '../host/interfaces/shell';
 import type { Pager } from '../host/interfaces/terminal';
-import { currentCommand, innerCommandState, runWithState } from '../host/process/commandState';
+import {
+  bashScriptAround,
+  type CommandListener,
+  currentCommand,
+  innerCommandState,
+  runWithState,
+  withListener,
+} from '../host/process/commandState';
 import { clusterKindCommand, dockerNames } from '../host/process/dockerNames';
 import { mayChangeClockMode, scriptClockCommand } from '../host/process/scriptClock';
 import { serverProcessCommand } from '../host/process/serverProcess';
 import { capturingStreams, type Streams } from '../host/terminal/streams';
 import { toolNames } from '../kafka/tools/registry';
-import { addStepRun, outcomeOfRun } from '../storage/files/stepRuns';
+import { addStepRun } from '../storage/files/stepRuns';
 import { clusterHome, currentPaths, foregroundFolderOf } from '../storage/locations/clusterPaths';
 import { CommandRecorder } from '../storage/sessions/commandRecorder';
-import { closeSessions, openSession, openSessions, withRecorder, withSession } from '../storage/sessions/openSessions';
+import {
+  closeSessions,
+  currentRecorder,
+  openSession,
+  openSessions,
+  withRecorder,
+  withSession,
+} from '../storage/sessions/openSessions';
+import { resultInTest, testInBash } from './inTest';
 import { runCli } from './runCli';
 import { runTool } from './runTool';
 import { runToolInTest } from './runToolInTest';
 import { runToolWithHint } from './runToolWithHint';
-import { withOutcome } from './withOutcome';
 
 // The numbers in `isTerminal` and `output.write` are file descriptors: 0 is stdin, 1 is stdout and 2 is stderr.
+
+/** A context for code that is no command, such as a service of the page. Nobody reads its result. */
+export function serviceContext(streams: Streams, commandWords: readonly string[]): Promise<CliContext> {
+  return cliContext([], { ...streams, notes: new ResultNotes(commandWords) }, commandWords);
+}
 
 /**
  * The context for a command of kafka-lab.
  * @param commandWords the whole command line as typed
  */
-export async function cliContext(
+async function cliContext(
   argv: readonly string[],
-  streams: Streams,
+  streams: CommandStreams,
   commandWords: readonly string[],
   pager?: Pager,
 ): Promise<CliContext> {
@@ -82,7 +100,8 @@ export async function cliContext(
       if (currentCommand().ownsProcess) await currentHost().processes.handleSignals();
       return answerCall(call);
     },
-    runAttached: (name, words) => runCommand(name, words, streams),
+    runAttached: async (name, words) => streams.notes.adopt(await runCommand(name, words, streams)),
+    reportProblem: (problem) => streams.notes.report(problem),
     runAsProgram,
     readCall,
     streams,
@@ -129,7 +148,7 @@ export async function cliContext(
 
 async function dockerContext(
   argv: readonly string[],
-  streams: Streams,
+  streams: CommandStreams,
   words: readonly string[],
 ): Promise<DockerContext> {
   const context = await cliContext(argv, streams, words);
@@ -138,9 +157,9 @@ async function dockerContext(
 }
 
 /** Only a terminal and a test get hints, so a script need not load their code unless it asks for the report. */
-function toolRunnerFor(streams: Streams): typeof runToolWithHint {
-  const { environment, outcome } = currentCommand();
-  if (outcome) return runToolInTest;
+function toolRunnerFor(streams: CommandStreams): typeof runToolWithHint {
+  const { environment } = currentCommand();
+  if (streams.notes.test) return runToolInTest;
   return streams.isTerminal(2) || environment.KAFKA_LAB_REPORT ? runToolWithHint : runTool;
 }
 
@@ -167,7 +186,7 @@ export async function runCaptured(
   call: Omit<ToolCall, 'folder' | 'home' | 'from'>,
   maxLength = Number.POSITIVE_INFINITY,
 ): Promise<ToolResult> {
-  const { name, argv, input, inScript, language, shownColumns, noteFailure, noteProblem } = call;
+  const { name, argv, input, inScript, language, shownColumns } = call;
   const texts: { stream: 1 | 2; text: string }[] = [];
   let length = 0;
   const collect = (stream: 1 | 2, text: string): void => {
@@ -176,42 +195,75 @@ export async function runCaptured(
     texts.push({ stream, text });
   };
   const streams = inScript?.streams ?? capturingStreams(input, collect);
-  const exitCode = await runWithState(state, () => runCommand(name, argv, { ...streams, language, shownColumns }));
+  const result = await runWithState(state, () => runCommand(name, argv, { ...streams, language, shownColumns }));
   streams.output.flush();
-  if (state.toolFailure) noteFailure?.(state.toolFailure);
-  noteProblem?.(outcomeOfRun(name, exitCode, state).problem);
-  return { texts, exitCode };
+  if (result.exception) call.noteFailure?.(result.exception);
+  return { ...result, texts };
 }
 
-/** Runs kafka-lab, a tool of Kafka or the simulated `docker`, and returns its exit code. Prints unexpected errors. */
-export async function runCommand(name: string, argv: readonly string[], streams: Streams): Promise<number> {
+/** Runs kafka-lab, a tool of Kafka or the simulated `docker`. Prints unexpected errors. */
+export async function runCommand(name: string, argv: readonly string[], streams: Streams): Promise<CommandResult> {
+  const notes = new ResultNotes([name, ...argv]);
+  return notes.resultWith(await runWithNotes(name, argv, { ...streams, notes }));
+}
+
+/** Like `runCommand`, but it also finishes the output. If a part of it is lost, the command fails. */
+export async function runAsProgram(name: string, argv: readonly string[], given: Streams): Promise<CommandResult> {
+  const words = [name, ...argv];
+  const { test, environment } = currentCommand();
+  const notes = new ResultNotes(
+    words,
+    test ?? (environment[resultFileVariable] ? testInBash(words, environment) : undefined),
+  );
+  const streams = { ...given, notes };
+  const run = async () => {
+    const ownCode = await runWithNotes(name, argv, streams);
+    const writeError = streams.output.finish();
+    const exitCode = writeError === undefined ? ownCode : reportLostOutput(streams, writeError, ownCode);
+    return notes.test ? resultInTest(notes, exitCode, streams.output) : notes.resultWith(exitCode);
+  };
+  const script = bashScriptAround();
+  return script ? runInTurn(script, argv, streams, run) : run();
+}
+
+/** Returns the exit code. The rest of the result is in the notes of the streams. */
+async function runWithNotes(name: string, argv: readonly string[], streams: CommandStreams): Promise<number> {
   const { timeLimit, environment } = currentCommand();
-  const run = () => runNamedCommand(name, argv, streams);
+  let keptFile: string | undefined;
+  const listener: CommandListener = {
+    warn: (message) => printOwnMessage(streams, terminalTranslator(streams)(message)),
+    noteReadFile: (path, bytes) => currentRecorder()?.noteFile(path, bytes),
+    noteUnreadFile: (path) => {
+      streams.notes.unreadFile = path;
+    },
+    noteKeptFile: (path) => {
+      keptFile = path;
+    },
+  };
+  const run = async () => {
+    const exitCode = await withListener(listener, () => runNamedCommand(name, argv, streams));
+    if (keptFile !== undefined) reportOldFile(streams, keptFile);
+    return exitCode;
+  };
   return timeLimit || environment.KAFKA_LAB_TIMEOUTS ? runInTimeLimit(argv, streams, run) : run();
 }
 
-async function runNamedCommand(name: string, argv: readonly string[], streams: Streams): Promise<number> {
+async function runNamedCommand(name: string, argv: readonly string[], streams: CommandStreams): Promise<number> {
   const isTool = toolNames.includes(name);
   const words = [isTool ? name : 'kafka-lab', ...argv];
-  // A migration outside of any command, such as one for the picture, is not this command's.
-  const keptEarlier = currentCommand().keptOldFile;
   // Most commands never wait, and start faster without this code.
   let pauseForWait: CommandState['pauseForWait'];
   // A prompt runs many commands with one state.
   Object.assign(currentCommand(), {
     chosenLanguage: undefined,
-    toolFailure: undefined,
-    hasLoggedError: false,
-    hasPrintedRecord: false,
     isSignalled: false,
     pauseForWait: (ms: number, isWoken: () => boolean) => {
       pauseForWait ??= pauseWithNotice(streams, isTool);
       return pauseForWait(ms, isWoken);
     },
-    warn: (message: Message) => printOwnMessage(streams, terminalTranslator(streams)(message)),
   });
   try {
-    if (name === clusterKindCommand || dockerNames.includes(name)) {
+    if (!isTool && (name === clusterKindCommand || dockerNames.includes(name))) {
       const { runDockerProgram } = await import('../features/operations/docker/programs');
       return await runDockerProgram(name, argv, streams, (own, ownWords) => dockerContext(own, streams, ownWords));
     }
@@ -239,7 +291,8 @@ async function runNamedCommand(name: string, argv: readonly string[], streams: S
         ? toolRunnerFor(streams)(name, argv, recorder.listeningTo(streams), (own) => cliContext(argv, own, words))
         : runCli(argv, streams, (pager) => cliContext(argv, streams, words, pager)),
     );
-    if (isTool || !['lab', 'learn', 'test'].includes(argv[0] ?? '')) noteRunInLab(words, exitCode);
+    if (isTool || !['lab', 'learn', 'test'].includes(argv[0] ?? ''))
+      noteRunInLab({ ...streams.notes.resultWith(exitCode), words });
     return exitCode;
   } catch (error) {
     return reportFailure(error, streams, terminalTranslator(streams));
@@ -248,7 +301,6 @@ async function runNamedCommand(name: string, argv: readonly string[], streams: S
     closeSessions();
     if (hasUsedCluster) await letServersFollow(() => cliContext(argv, streams, words)).catch(() => undefined);
     if (!isTool && mayChangeClockMode.test(argv[0] ?? '')) bashScriptAround()?.forgetClockMode();
-    if (![undefined, keptEarlier].includes(currentCommand().keptOldFile)) reportOldFile(streams);
   }
 }
 
@@ -260,27 +312,13 @@ async function letServersFollow(openContext: () => Promise<CliContext>): Promise
   if (hasPendingServers(path)) followPendingServers(await openContext());
 }
 
-function noteRunInLab(words: readonly string[], exitCode: number): void {
+function noteRunInLab(result: CommandResult): void {
   try {
     const home = clusterHome();
     const id = activityIn(home).clusterId;
     if (id === undefined) return;
-    addStepRun(home, id, { words: storedWords(words), ...outcomeOfRun(words[0]!, exitCode, currentCommand()) });
+    addStepRun(home, id, stepRunOf(result));
   } catch {
     // The command has done its work. Without the note, the lab only knows less.
   }
-}
-
-/** Like `runCommand`, but it also finishes the output. If a part of it is lost, the command fails. */
-export async function runAsProgram(name: string, argv: readonly string[], streams: Streams): Promise<number> {
-  const script = bashScriptAround();
-  const runToEnd = async () => {
-    const exitCode = await runCommand(name, argv, streams);
-    const writeError = streams.output.finish();
-    return writeError === undefined ? exitCode : reportLostOutput(streams, writeError, exitCode);
-  };
-  const { outcomeListener, environment } = currentCommand();
-  const isInTest = outcomeListener !== undefined || environment.KAFKA_LAB_TEST_OUTCOMES !== undefined;
-  const run = isInTest ? () => withOutcome([name, ...argv], streams.output, runToEnd) : runToEnd;
-  return script ? runInTurn(script, argv, streams, run) : run();
 }

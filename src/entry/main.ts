@@ -30,13 +30,13 @@ export function main(): void {
   const streams = language ? { ...processStreams, language } : processStreams;
   const parentHome = name === 'kafka-lab' ? undefined : homeOfParentFolder();
   const mistake = parentHome && whyCallIsMistaken(name, process.argv[1] ?? '', parentHome, streams);
-  (mistake ? refuse(mistake, streams) : runAsProgram(name, argv, streams)).then(endProcess);
+  (mistake ? refuse(mistake, streams) : runAsProgram(name, argv, streams)).then(({ exitCode }) => endProcess(exitCode));
 }
 
-async function refuse(message: Message, streams: Streams): Promise<number> {
+async function refuse(message: Message, streams: Streams): Promise<{ readonly exitCode: number }> {
   streams.output.printMessage(terminalTranslator(streams)(message));
   streams.output.finish();
-  return 1;
+  return { exitCode: 1 };
 }
 
 /**

@@ -1,14 +1,13 @@
 import { translatorFor } from '../base/text/language';
 import type { Translator } from '../base/text/phrase';
 import { withProgress } from '../features/common/command/commandStreams';
-import type { CliContext } from '../features/common/command/context';
+import type { CliContext, CommandStreams } from '../features/common/command/context';
 import { userLanguage, userTranslator } from '../features/common/command/language';
 import { reportFailure } from '../features/common/command/reportFailure';
 import { mayConfuseWithRealKafka, warnOfRealTool } from '../features/common/commandsOnPath/realToolHints';
 import { currentHost } from '../host/host';
 import type { Pager } from '../host/interfaces/terminal';
 import { currentCommand } from '../host/process/commandState';
-import type { Streams } from '../host/terminal/streams';
 import { clusterHome, currentPaths } from '../storage/locations/clusterPaths';
 import { pathExists } from '../storage/store/clusterFile';
 
@@ -18,7 +17,7 @@ const commandsWithoutProgress: ReadonlySet<string> = new Set(['learn', 'shell', 
 /** Runs a command of kafka-lab, such as `kafka-lab status`, and returns its exit code. */
 export async function runCli(
   argv: readonly string[],
-  streams: Streams,
+  streams: CommandStreams,
   openContext: (pager: Pager | undefined) => Promise<CliContext>,
 ): Promise<number> {
   const { rememberCluster } = await import('../storage/locations/userFolder');

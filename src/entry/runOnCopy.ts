@@ -1,6 +1,7 @@
 import { toBytes } from '../base/bytes';
 import { DeadlineReached } from '../base/deadline';
 import { LimitReached } from '../base/jvm/limit';
+import { ResultNotes } from '../base/text/commandResult';
 import type { TrialPlan } from '../features/advice/slips/trialPlan';
 import { allowsQuickTrial } from '../features/common/command/cluster/trialLimit';
 import { TrialOver, TrialWatcher } from '../features/common/command/toolRuns/trialWatcher';
@@ -50,7 +51,11 @@ async function errorOf(
   undoesFirst: boolean,
   openContext: OpenContext,
 ): Promise<string | undefined> {
-  const streams = { ...capturingStreams(toBytes(input), () => undefined), hidesHints: true };
+  const streams = {
+    ...capturingStreams(toBytes(input), () => undefined),
+    hidesHints: true,
+    notes: new ResultNotes([name, ...argv]),
+  };
   withSession(currentPaths.path, streams.output, (session) => {
     if (undoesFirst) session.undo(1);
     const deadline = { atMs: session.currentTimeMs + maxClientMs, signal: interruptedExitCode };

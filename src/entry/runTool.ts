@@ -1,50 +1,71 @@
-import { errorKindOf, rootCauseOf } from '../base/jvm/exception';
 import { LimitReached } from '../base/jvm/limit';
 import type { Profile } from '../base/profiles/profile';
+import type { ClientClock } from '../base/protocol/network';
 import type { Translator } from '../base/text/phrase';
 import { english } from '../base/text/phrase';
 import { pause, terminalColumns, withProgress } from '../features/common/command/commandStreams';
-import type { CliContext } from '../features/common/command/context';
+import type { CliContext, CommandStreams } from '../features/common/command/context';
 import { printHintLine } from '../features/common/command/hints/hint';
 import { readRecorder } from '../features/common/command/hints/lastRead';
 import { terminalTranslator } from '../features/common/command/language';
 import { LabOutput } from '../features/common/command/printing/labOutput';
+import { exitCodeOfStop } from '../features/common/command/reportFailure';
 import { reachableCluster } from '../features/common/command/toolRuns/commandEnvironment';
+import { RequestTrace } from '../features/common/command/toolRuns/requestTrace';
 import { toolInput } from '../features/common/command/toolRuns/toolInput';
-import { adviceForRelease, noteUnknownHosts } from '../features/common/command/toolRuns/toolOutcome';
+import { problemOfServers, ToolProblems } from '../features/common/command/toolRuns/toolProblems';
 import { toolWaits } from '../features/common/command/toolRuns/toolWaits';
 import type { ToolWatcher } from '../features/common/command/toolRuns/toolWatcher';
 import { waitForStartingServers } from '../features/operations/servers/afterStart';
 import { currentHost, fileSystem } from '../host/host';
 import type { CommandState } from '../host/interfaces/processes';
 import { currentCommand } from '../host/process/commandState';
-import { noteCannotRun, noteError } from '../host/process/outcome';
-import type { Streams } from '../host/terminal/streams';
 import { missingToolMessage, runClassHint, tools } from '../kafka/tools/registry';
 import type { ToolContext } from '../kafka/tools/tool';
 import { Addresses } from '../sim/model/addresses';
 import { hasProcess } from '../sim/model/liveness';
 import { currentPaths } from '../storage/locations/clusterPaths';
 import type { ClusterSession } from '../storage/sessions/clusterSession';
-import { isReplayed, openSession } from '../storage/sessions/openSessions';
+import { isReplayed, openSession, openSessions } from '../storage/sessions/openSessions';
 import { pathExists } from '../storage/store/clusterFile';
 import { runBeforeInit } from './runBeforeInit';
 
 /** Creates the context of kafka-lab's own features, which give hints and run servers. */
-export type OpenContext = (streams: Streams) => Promise<CliContext>;
+export type OpenContext = (streams: CommandStreams) => Promise<CliContext>;
 
-/** Opens the cluster, and runs the tool with a `ToolContext` for it. */
+/** Runs one of Kafka's tools, and returns its exit code. Its problems are then in the notes of the streams. */
 export async function runTool(
   name: string,
   argv: readonly string[],
-  streams: Streams,
+  streams: CommandStreams,
   openContext: OpenContext,
   watcher?: ToolWatcher,
 ): Promise<number> {
-  const { output, isTerminal } = streams;
+  const problems = new ToolProblems(streams.notes, watcher?.trace ?? new RequestTrace());
+  let exitCode: number | undefined;
+  try {
+    exitCode = await runOnCluster(name, argv, streams, openContext, problems, watcher);
+    return exitCode;
+  } catch (error) {
+    exitCode = exitCodeOfStop(error);
+    throw error;
+  } finally {
+    if (exitCode !== undefined) problems.end(exitCode, openSessions().at(-1)?.view);
+  }
+}
+
+/** Opens the cluster, and runs the tool with a `ToolContext` for it. */
+async function runOnCluster(
+  name: string,
+  argv: readonly string[],
+  streams: CommandStreams,
+  openContext: OpenContext,
+  problems: ToolProblems,
+  watcher: ToolWatcher | undefined,
+): Promise<number> {
+  const { output, isTerminal, notes } = streams;
   const tool = await tools[name]?.();
   if (tool?.runsWithoutCluster?.(argv) && !pathExists(currentPaths.path)) return runBeforeInit(tool, argv, streams);
-  const state = currentCommand();
   const clusterPath = currentPaths.path;
   const open = () => openSession(clusterPath, output, [name, ...argv]);
   const first = open();
@@ -55,24 +76,17 @@ export async function runTool(
     session.finishSlice();
     const text = labOutput ? labOutput.textFor(stream, line) : line;
     if (text === undefined) return;
+    problems.lastLine = line;
     watcher?.noteLine(stream, line);
     output.write(stream, text + end);
   };
   const { profile } = session.view;
   const translate: Translator = (phrase) => terminalTranslator(streams)(phrase);
-  const noteUndone: ToolContext['noteUndone'] = (error, message) => {
-    if (!state.outcome) return;
-    if (typeof error === 'string') noteError(error, message ?? error);
-    else noteError(errorKindOf(error), message ?? rootCauseOf(error).message ?? error.exception);
-  };
-  const noteMissing: ToolContext['noteMissing'] = (message, isIn) => {
-    if (state.outcome) noteCannotRun(message, adviceForRelease(profile, isIn));
-  };
   const missingReason = missingToolMessage(name, profile);
   if (!tool || missingReason !== undefined) {
     output.printMessage(translate(missingReason ?? `${name} is not simulated`));
     watcher?.noteLine(2, english(missingReason ?? ''));
-    noteMissing(english(missingReason ?? name), (other) => worksIn(name, other));
+    problems.report({ missing: english(missingReason ?? name), isIn: (other) => worksIn(name, other) }, profile);
     return 1;
   }
   // If the real release has no script for this tool, the hint shows the call with kafka-run-class.
@@ -82,7 +96,8 @@ export async function runTool(
     if (ms > 0 && watcher?.mayHintBeforeWait) await watcher.beforeWait();
     return pause(streams, ms, isWoken, sleep);
   };
-  const cluster = reachableCluster(session, [name, ...argv], (line) => printLine(2, line), watcher?.trace);
+  const cluster = reachableCluster(session, [name, ...argv], (line) => printLine(2, line), problems.trace);
+  const giveUpIfLate = giveUpCheck(cluster.environment.clock);
   const context: ToolContext = {
     argv,
     profile,
@@ -93,27 +108,38 @@ export async function runTool(
     get zooKeeper() {
       return cluster.zooKeeper;
     },
-    environment: watchedEnvironment(cluster.environment, session, streams, watcher),
+    environment: {
+      ...cluster.environment,
+      noteErrorLine: (message) => {
+        problems.notePrintedError(message);
+        giveUpIfLate();
+      },
+      noteClient: watcher?.noteClient,
+      noteServers: (servers) => {
+        const problem = problemOfServers(session.view, servers);
+        if (problem) notes.report(problem);
+      },
+      noteRead: watcher && !streams.hidesHints ? readRecorder(session) : undefined,
+    },
     openServers: async () => {
       const words = [name, ...argv];
       const cli = await openContext(watcher ? { ...streams, holdHint: watcher.holdHint } : streams);
       const script = { cli, cause: { kind: 'command', words } as const, hasTerminal: isTerminal(1) };
       return (await import('../features/operations/servers/servers')).serversOf({ ...script, pause: pauseAfterHint });
     },
-    noteFailure: (thrown) => {
-      currentCommand().toolFailure = thrown;
-      watcher?.noteError(thrown.message ?? thrown.exception);
-      noteUndone(thrown);
+    reportProblem: (problem) => {
+      problems.report(problem, profile);
+      if (!notes.exception) giveUpIfLate();
     },
-    noteUndone,
-    noteMissing,
-    noteParsed: watcher?.noteParsed,
-    noteErrorMessage: watcher?.noteError,
+    noteParsed: (parsed) => {
+      problems.noteParsed(parsed);
+      watcher?.noteParsed(parsed);
+    },
     out: (line) => printLine(1, line),
     err: (line, end) => printLine(2, line, end),
     write: (text) => output.write(1, text),
     writeBytes: (bytes) => {
-      state.hasPrintedRecord = true;
+      notes.recordCount++;
       watcher?.noteRecord();
       output.write(1, bytes);
     },
@@ -142,25 +168,12 @@ function worksIn(name: string, profile: Profile): boolean {
   return !lacksZooKeeper && missingToolMessage(name, profile) === undefined;
 }
 
-/** Lets hints and labs learn what the tool's clients do. */
-function watchedEnvironment(
-  environment: ToolContext['environment'],
-  session: ClusterSession,
-  { hidesHints }: Streams,
-  watcher: ToolWatcher | undefined,
-): ToolContext['environment'] {
-  const state = currentCommand();
-  const giveUpMs = state.givesUpAfterMs && environment.clock.ownMs + state.givesUpAfterMs;
-  return {
-    ...environment,
-    noteError: (message) => {
-      watcher?.noteError(message);
-      state.hasLoggedError = true;
-      if (giveUpMs && environment.clock.ownMs >= giveUpMs) throw new LimitReached('The tool keeps failing.');
-    },
-    noteClient: watcher?.noteClient,
-    noteServers: state.outcome && ((servers) => noteUnknownHosts(session.view, servers)),
-    noteRead: watcher && !hidesHints ? readRecorder(session) : undefined,
+/** The check after an error that a tool survives. See `givesUpAfterMs`. */
+function giveUpCheck(clock: ClientClock): () => void {
+  const { givesUpAfterMs } = currentCommand();
+  const giveUpMs = givesUpAfterMs && clock.ownMs + givesUpAfterMs;
+  return () => {
+    if (giveUpMs && clock.ownMs >= giveUpMs) throw new LimitReached('The tool keeps failing.');
   };
 }
 

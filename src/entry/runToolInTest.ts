@@ -1,12 +1,10 @@
 import { english } from '../base/text/phrase';
+import type { CommandStreams } from '../features/common/command/context';
 import { reportFailure } from '../features/common/command/reportFailure';
-import { noteEndOfTool } from '../features/common/command/toolRuns/toolOutcome';
 import { ToolWatcher } from '../features/common/command/toolRuns/toolWatcher';
 import { toolReporter } from '../features/views/changes/reporter';
 import { currentCommand } from '../host/process/commandState';
-import type { Streams } from '../host/terminal/streams';
 import { readToolCall } from '../kafka/tools/readToolCall';
-import { openSessions } from '../storage/sessions/openSessions';
 import { type OpenContext, runTool } from './runTool';
 import { noteSearches } from './runToolWithHint';
 
@@ -17,27 +15,27 @@ class SilentWatcher extends ToolWatcher {
   }
 }
 
-/** Runs one of Kafka's tools for `kafka-lab test`. The hint after a failure goes into its outcome. */
+/** Runs one of Kafka's tools for `kafka-lab test`. The hint after a failure goes into its result. */
 export async function runToolInTest(
   name: string,
   argv: readonly string[],
-  streams: Streams,
+  streams: CommandStreams,
   openContext: OpenContext,
 ): Promise<number> {
-  const { outcome, environment } = currentCommand();
+  const { environment } = currentCommand();
+  const { notes } = streams;
   const words = [name, ...argv] as const;
-  const searches = noteSearches(streams, (own) => openContext({ ...own, language: outcome!.listener.language }));
+  const searches = noteSearches(streams, (own) => openContext({ ...own, language: notes.test?.language }));
   const watcher = new SilentWatcher(words, streams, searches);
   const command = { streams, words, openContext: () => openContext(streams) };
   const report = environment.KAFKA_LAB_REPORT && toolReporter(command, () => readToolCall(name, argv).changes);
   const exitCode = await runTool(name, argv, { ...streams, hidesHints: true }, openContext, watcher).catch(
     (error: unknown) => reportFailure(error, streams, english),
   );
-  const run = watcher.endedRun(exitCode);
-  noteEndOfTool(run, exitCode, openSessions().at(-1)?.view);
-  if (outcome!.needsHint) {
+  if (notes.needsHint) {
+    const run = watcher.endedRun(exitCode);
     const slip = await searches.slip(run);
-    outcome!.hint = slip?.isCause ? slip.text : ((await searches.hint(run)) ?? slip?.text);
+    notes.hint = slip?.isCause ? slip.text : ((await searches.hint(run)) ?? slip?.text);
   }
   if (report) await report(exitCode === 0);
   return exitCode;

@@ -1,4 +1,5 @@
 import { currentActivity } from '../features/common/activity/current';
+import type { CommandStreams } from '../features/common/command/context';
 import { ignoreFailedSearch, printHintLine, showsHints } from '../features/common/command/hints/hint';
 import { localized, terminalTranslator } from '../features/common/command/language';
 import { reportFailure } from '../features/common/command/reportFailure';
@@ -13,8 +14,6 @@ import { isClusterHidden } from '../features/course/labs/attempt/hiddenCluster';
 import { clockDistanceHint, clockJumpHint } from '../features/operations/clock/clockDistance';
 import { toolReporter } from '../features/views/changes/reporter';
 import { NoClusterError } from '../host/files/fileErrors';
-import { currentCommand } from '../host/process/commandState';
-import type { Streams } from '../host/terminal/streams';
 import { readToolCall } from '../kafka/tools/readToolCall';
 import { tools } from '../kafka/tools/registry';
 import { isReplayed, openSessions } from '../storage/sessions/openSessions';
@@ -29,7 +28,7 @@ const absoluteTime = /(?:^| )--(?:to-datetime|time)[ =]\d/;
 export async function runToolWithHint(
   name: string,
   argv: readonly string[],
-  streams: Streams,
+  streams: CommandStreams,
   openContext: OpenContext,
 ): Promise<number> {
   // A drill hides the hints about its cluster, but not those about a tool's options.
@@ -49,7 +48,7 @@ export async function runToolWithHint(
     const report = startReport();
     const exitCode = await runTool(name, argv, streams, openContext, watcher);
     const session = openSessions().at(-1);
-    const jump = session && (exitCode !== 0 || currentCommand().hasLoggedError) && clockJumpHint(session);
+    const jump = session && (exitCode !== 0 || streams.notes.printedError !== undefined) && clockJumpHint(session);
     await watcher.atEnd(exitCode, session);
     if (jump) printHintLine(hintStreams, localized(await openContext(streams), jump));
     const clock = exitCode === 0 && absoluteTime.test(argv.join(' ')) ? openSessions().at(-1)?.clock() : undefined;
@@ -67,7 +66,7 @@ export async function runToolWithHint(
   }
 }
 
-export function noteSearches(streams: Streams, openContext: OpenContext): NoteSearches {
+export function noteSearches(streams: CommandStreams, openContext: OpenContext): NoteSearches {
   const currentView = () => openSessions().at(-1)?.view;
   const slip = async (run: ToolRun) => {
     const session = openSessions().at(-1);
@@ -104,7 +103,7 @@ export function noteSearches(streams: Streams, openContext: OpenContext): NoteSe
     const [name] = run.words;
     const context = await openContext(streams);
     const view = name === 'kafka-topics' ? currentView() : undefined;
-    const advice = view && (await import('../features/operations/servers/keptDisks')).keptDisksAdvice(view, run.words);
+    const advice = view && (await import('../features/operations/servers/keptDisks')).keptDisksAdvice(view, run);
     if (advice) return localized(context, advice);
     return (await import('../features/advice/explain/hints/hints')).hintForTool(context, run);
   };

@@ -3,7 +3,7 @@ import { shellText } from '../base/text/shell';
 import { currentHost } from './host';
 import type { CommandState } from './interfaces/processes';
 import type { Shell, ShellTools } from './interfaces/shell';
-import { currentCommand, runWithState } from './process/commandState';
+import { changedState, currentCommand, runWithState } from './process/commandState';
 import type { ComputerPrograms, StartProcess } from './shell/context';
 import { PortableLabShell } from './shell/labShell';
 import { needsMoreInput } from './shell/needsMoreInput';
@@ -60,13 +60,12 @@ function sessionOf(
 
 /** The state of a prompt, whose folder and environment follow its session. */
 function stateIn(session: ShellSession): CommandState {
-  return {
-    ...currentCommand(),
+  return changedState(currentCommand(), {
     get folder() {
       return session.folder;
     },
     get environment() {
       return session.environment;
     },
-  };
+  });
 }

@@ -72,7 +72,7 @@ export const testsWithoutFolder: Readonly<Record<string, readonly string[]>> = {
   'src/entry/runOnCopy': ['test/features/advice/slips/'],
   'src/entry/runTool.ts': ['test/kafka/', 'test/conformance/', 'test/released/'],
   'src/entry/runToolInTest': ['test/features/waysIn/scripts/'],
-  'src/entry/withOutcome': ['test/features/waysIn/scripts/'],
+  'src/entry/inTest': ['test/features/waysIn/scripts/'],
   'src/entry/runToolWithHint': [
     'test/features/advice/explain/hints/',
     'test/features/advice/explain/terminal',

@@ -181,7 +181,7 @@ test("the line of progress of Kafka's tools has the language of the lab", async 
   const argv = `${server} --topic orders --num-records 10 --record-size 1 --throughput -1`.split(' ');
   const run = () =>
     runCommand('kafka-producer-perf-test', argv, { ...streams, progress: new Progress(output, screen) });
-  expect(await runWithState(state, run)).toBe(0);
+  expect((await runWithState(state, run)).exitCode).toBe(0);
   expect(lines.join('\n')).toContain('보낸 레코드');
   expect(lines.join('\n')).not.toMatch(/[a-z]{2}/);
 });

@@ -59,7 +59,7 @@ async function answerAll(): Promise<void> {
     Object.assign(process.env, environment);
     const { user, system } = process.cpuUsage();
     begunMs[0] = processorMs();
-    const answer = await answerCall({ ...call, input: Buffer.from(input) });
+    const { texts, exitCode } = await answerCall({ ...call, input: Buffer.from(input) });
     begunMs[0] = 0;
     // Assigning another object to `process.env` would not change what Node itself reads, such as TMPDIR.
     for (const name of Object.keys(process.env)) if (!(name in before)) delete process.env[name];
@@ -69,7 +69,7 @@ async function answerAll(): Promise<void> {
       seconds: (userCPUTime + systemCPUTime - user - system) / 1e6,
       megabytes: peakMegabytes(),
     };
-    let left = Buffer.from(`${JSON.stringify({ ...answer, used })}\n`);
+    let left = Buffer.from(`${JSON.stringify({ texts, exitCode, used })}\n`);
     while (left.length > 0) left = left.subarray(writeSync(answers, left));
   }
 }

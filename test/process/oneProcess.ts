@@ -2,7 +2,8 @@ import { chownSync, mkdtempSync, openSync, readSync, rmSync, writeSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import type { ToolCall, ToolResult } from '../../src/host/interfaces/shell';
+import type { ProgramResult } from '../../src/host/interfaces/processes';
+import type { ToolCall } from '../../src/host/interfaces/shell';
 import { execFileSync, lateText, programLimitMs, spawn } from '../childProcess.mjs';
 import type { ResourceUsage } from './answering';
 import { bundleAnswering } from './answeringBundle';
@@ -48,7 +49,7 @@ export function answerInOneProcess(
   call: Omit<ToolCall, 'input'> & { readonly environment: Readonly<Record<string, string>>; readonly input?: string },
   settings: ProcessSettings,
   limitMs = programLimitMs,
-): ToolResult & { readonly used: ResourceUsage } {
+): ProgramResult & { readonly used: ResourceUsage } {
   const settingsKey = JSON.stringify(settings);
   const pipes = processes.get(settingsKey) ?? startAnswering(settings);
   processes.set(settingsKey, pipes);

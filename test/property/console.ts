@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { toBytes } from '../../src/base/bytes';
-import { cliContext, runCaptured } from '../../src/entry/commands';
+import { runCaptured, serviceContext } from '../../src/entry/commands';
 import type { CliContext } from '../../src/features/common/command/context';
 import { readFileFromDisk } from '../../src/host/files/wholeText';
 import type { CommandState } from '../../src/host/interfaces/processes';
@@ -103,7 +103,7 @@ export class Console {
   withContext<T>(action: (context: CliContext) => Promise<T>): Promise<T> {
     return runWithState(this.commandState('kafka-lab'), async () => {
       const streams = capturingStreams(new Uint8Array(), () => undefined);
-      return action(await cliContext([], streams, ['kafka-lab'])).finally(closeSessions);
+      return action(await serviceContext(streams, ['kafka-lab'])).finally(closeSessions);
     });
   }
 

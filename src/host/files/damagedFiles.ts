@@ -1,7 +1,7 @@
 import type { Message } from '../../base/text/phrase';
 import { fileSystem } from '../host';
 import { basename } from '../paths';
-import { currentCommand } from '../process/commandState';
+import { commandListener } from '../process/commandState';
 import { withFileErrors } from './fileErrors';
 import { journalSuffixes } from './ownership';
 
@@ -27,5 +27,5 @@ export function keepDamaged(path: string): Message {
 /** Like `keepDamaged`, and tells the user at once. @throws ClusterFileError */
 export function keepAndReport(path: string): void {
   const message = keepDamaged(path);
-  currentCommand().warn?.(message);
+  commandListener()?.warn(message);
 }

@@ -6,9 +6,8 @@ import { unlessFailed } from '../../base/unlessFailed';
 import { useAndClose } from '../../base/useAndClose';
 import { fileSystem } from '../host';
 import type { SystemError } from '../interfaces/files';
-import type { CommandState } from '../interfaces/processes';
 import { basename, dirname } from '../paths';
-import { currentCommand, pathToOpen } from '../process/commandState';
+import { commandListener, currentCommand, pathToOpen } from '../process/commandState';
 import { draftsIn, hasWriterEnded, ownWriterId } from './writerId';
 
 const pieceBytes = 1 << 16;
@@ -44,27 +43,20 @@ export function readBytes(path: string): Uint8Array {
   return bytes;
 }
 
-/** Like `readBytes`, but the listener of `onFileRead` does not see the file. */
+/** Like `readBytes`, but the command's listener does not see the file. */
 export function readUnreportedBytes(path: string): Uint8Array {
-  const { readFile = readFileFromDisk, outcome } = currentCommand();
+  const { readFile = readFileFromDisk } = currentCommand();
   try {
     return readFile(path);
   } catch (error) {
-    if (outcome) outcome.unreadFile = path;
+    commandListener()?.noteUnreadFile(path);
     throw error;
   }
 }
 
-/** Tells the listener of `onFileRead` that this command has used these bytes of a file. */
+/** Tells the command's listener that it has used these bytes of a file. */
 export function reportFileRead(path: string, bytes: Uint8Array): void {
-  readListeners.get(currentCommand())?.(path, bytes);
-}
-
-const readListeners = new WeakMap<CommandState, (path: string, bytes: Uint8Array) => void>();
-
-/** Reports each file that `readBytes` reads for this command. It replaces the command's earlier listener. */
-export function onFileRead(command: CommandState, listener: (path: string, bytes: Uint8Array) => void): void {
-  readListeners.set(command, listener);
+  commandListener()?.noteReadFile(path, bytes);
 }
 
 /** Like `readBytes`, also if the command has its own `readFile`. */

@@ -1,7 +1,5 @@
 import type { Deadline, TimeLimit } from '../../base/deadline';
-import type { JavaException } from '../../base/jvm/exception';
-import type { OutcomeListener, OutcomeNotes } from '../../base/text/commandOutcome';
-import type { Message } from '../../base/text/phrase';
+import type { TestRequest } from '../../base/text/commandResult';
 import type { RealTimeCause } from '../../base/text/realTimeNote';
 import type { WorkBudget } from '../../base/workBudget';
 
@@ -49,21 +47,10 @@ export interface CommandState {
   givesUpAfterMs?: number | undefined;
   /** The --lang of the command that has just ended, for the lines that follow its output. */
   chosenLanguage?: string | undefined;
-  /** The file in which a migration has kept the old cluster. The command reports it at its end. */
-  keptOldFile?: string | undefined;
-  /** Prints a message of kafka-lab on the command's standard error. */
-  warn?: ((message: Message) => void) | undefined;
   /** Shows the output so far, and sleeps like `sleep`. Waits on a live clock use it. */
   pauseForWait?: ((ms: number, isWoken: () => boolean) => Promise<number | undefined>) | undefined;
   /** Set for the commands of a test. */
-  readonly outcomeListener?: OutcomeListener | undefined;
-  /** Set while a command runs that has such a listener. */
-  outcome?: OutcomeNotes | undefined;
-  /** The exception with which a tool of Kafka has ended. */
-  toolFailure?: JavaException | undefined;
-  /** A tool may end with 0 although its client has logged an error, or although it has read nothing. */
-  hasLoggedError?: boolean;
-  hasPrintedRecord?: boolean;
+  readonly test?: TestRequest | undefined;
   /** The command cleans up after a signal, so its waits must not end for that signal again. */
   isSignalled?: boolean;
   /**

@@ -1,4 +1,5 @@
 import type { JavaException } from '../../base/jvm/exception';
+import type { CommandResult } from '../../base/text/commandResult';
 import { PhraseError } from '../../base/text/phrase';
 import type { Output } from '../terminal/output';
 import type { Streams } from '../terminal/streams';
@@ -58,13 +59,12 @@ export interface ToolCall {
   readonly shownColumns?: number;
   /** See `CommandState`. */
   readonly givesUpAfterMs?: number;
-  /** Gets the exception with which a tool of Kafka ends. */
+  /** Gets the `exception` of the result. */
   readonly noteFailure?: (thrown: JavaException) => void;
-  /** Gets what went wrong, as a lab notes it for a learner's command. */
-  readonly noteProblem?: (problem: string | undefined) => void;
 }
 
-export type ToolResult = ProgramResult;
+/** The result of one of our commands, with its output. */
+export type ToolResult = CommandResult & ProgramResult;
 
 /** A command's output on both streams together, as on a terminal. */
 export interface ShellResult {
@@ -166,8 +166,8 @@ export interface ShellTools {
   /** The streams of the command that starts the shell. */
   readonly streams: Streams;
   readonly needsOwnProcess: (call: StubCall) => boolean;
-  /** Runs a tool in this process, and returns its exit code. */
-  readonly run: (call: StubCall, streams: Streams) => Promise<number>;
+  /** Runs a tool in this process. */
+  readonly run: (call: StubCall, streams: Streams) => Promise<CommandResult>;
   /** Only a shell that contains `ls`, `cat` and `rm` can show the disks. `output` gets the cluster's notices. */
   readonly disks?: (output: Output) => ShellDisks;
   /** For `ps`, `pgrep`, `nc -z` and `kill`, if the shell contains them. */
@@ -224,7 +224,7 @@ export interface Shell {
   startForLab(
     folder: string,
     tools: ReadonlyMap<string, LabTool>,
-    answerCall: (call: ToolCall) => Promise<ToolResult>,
+    answerCall: (call: ToolCall) => Promise<ProgramResult>,
     linksFolder: string,
     timeoutMs?: number,
     clock?: ShellTools['clock'],

@@ -1,6 +1,7 @@
+import type { Message } from '../../base/text/phrase';
 import { currentBudget } from '../../base/workBudget';
 import { currentHost } from '../host';
-import type { CommandState } from '../interfaces/processes';
+import type { BashScript, CommandState } from '../interfaces/processes';
 import { interruptedExitCode } from './exitCodes';
 
 /**
@@ -31,6 +32,53 @@ export function currentCommand(): CommandState {
 /** Runs an action as a command with this state. The state also applies to the action's promises and timers. */
 export function runWithState<T>(state: CommandState, action: () => T): T {
   return currentHost().processes.runWithState(state, action);
+}
+
+/** The same command with other values. Getters stay getters, because a value may be slow to read or may throw. */
+export function changedState(state: CommandState, changes: Partial<CommandState>): CommandState {
+  const properties = { ...Object.getOwnPropertyDescriptors(state), ...Object.getOwnPropertyDescriptors(changes) };
+  const changed = Object.defineProperties({}, properties) as CommandState;
+  const listener = listeners.get(state);
+  if (listener) listeners.set(changed, listener);
+  return changed;
+}
+
+/** What the code for files tells the running command, of which it knows nothing else. */
+export interface CommandListener {
+  /** Prints a message of kafka-lab on the command's standard error. */
+  warn(message: Message): void;
+  /** The command has used these bytes of a file that the user has named. */
+  noteReadFile(path: string, bytes: Uint8Array): void;
+  /** The command could not read such a file. */
+  noteUnreadFile(path: string): void;
+  /** A migration has kept the old cluster in this file. */
+  noteKeptFile(path: string): void;
+}
+
+const listeners = new WeakMap<CommandState, CommandListener>();
+
+/** A prompt runs many commands with one state, so each has its listener only until its end. */
+export async function withListener<T>(listener: CommandListener, run: () => Promise<T>): Promise<T> {
+  const state = currentCommand();
+  const outer = listeners.get(state);
+  listeners.set(state, listener);
+  try {
+    return await run();
+  } finally {
+    if (outer) listeners.set(state, outer);
+    else listeners.delete(state);
+  }
+}
+
+/** Undefined outside of any command, as in a service of the page. */
+export function commandListener(): CommandListener | undefined {
+  return listeners.get(currentCommand());
+}
+
+/** The script in a real bash that has started the current command. */
+export function bashScriptAround(): BashScript | undefined {
+  const { environment, isInner } = currentCommand();
+  return isInner ? undefined : currentHost().processes.scriptOnPath?.(environment.PATH ?? '');
 }
 
 /** The absolute form of a path that the user gave. @throws ClusterFileError if the working directory was removed */

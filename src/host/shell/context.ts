@@ -1,4 +1,5 @@
 import { toBytes } from '../../base/bytes';
+import type { Problem } from '../../base/text/commandResult';
 import { unlessFailed } from '../../base/unlessFailed';
 import type { CommandState } from '../interfaces/processes';
 import type { ShellTools } from '../interfaces/shell';
@@ -57,6 +58,8 @@ export interface Session {
   stop(message?: string): void;
   isStopped: boolean;
   readonly watcher: ScriptWatcher | undefined;
+  /** Gets what a shell without a watcher cannot run, if that fails the command around the shell. */
+  readonly reportProblem: ((problem: Problem) => void) | undefined;
 }
 
 /** Lets a command such as `eval` or `xargs` run other commands. */

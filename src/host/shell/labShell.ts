@@ -1,5 +1,6 @@
 import { toText } from '../../base/bytes';
-import type { CommandState, Processes } from '../interfaces/processes';
+import { type CommandResult, exitedWith } from '../../base/text/commandResult';
+import type { CommandState, Processes, ProgramResult } from '../interfaces/processes';
 import {
   type LabShell,
   ShellEndedError,
@@ -9,7 +10,6 @@ import {
   type ShellTools,
   type StubCall,
   type ToolCall,
-  type ToolResult,
 } from '../interfaces/shell';
 import { currentCommand, runWithState } from '../process/commandState';
 import { signalExitCodes } from '../process/exitCodes';
@@ -33,7 +33,7 @@ export class PortableLabShell implements LabShell {
     private readonly system: ShellSystem & { readonly processes: Processes },
     folder: string,
     private readonly tools: ReadonlyMap<string, { readonly readsInput: boolean }>,
-    private readonly answerCall: (call: ToolCall) => Promise<ToolResult>,
+    private readonly answerCall: (call: ToolCall) => Promise<ProgramResult>,
     private readonly timeoutMs = defaultTimeoutMs,
     clock?: ShellTools['clock'],
     servers?: ShellTools['servers'],
@@ -101,14 +101,14 @@ export class PortableLabShell implements LabShell {
     };
   }
 
-  private async answer({ name, argv, folder, environment }: StubCall, streams: Streams): Promise<number> {
+  private async answer({ name, argv, folder, environment }: StubCall, streams: Streams): Promise<CommandResult> {
     const { KAFKA_LAB_HOME: home = '', KAFKA_LAB_FROM: from = '' } = environment;
     const words = { folder, home, from, name, argv };
     // Without a simulated cluster, as on a real one, the tools of a pipeline run one after the other.
     if (this.session.time.isSimulated && (this.hasJobs || this.session.clock.advance)) {
       const { sleep, script, timeLimit } = currentCommand();
       const call = { ...words, input: new Uint8Array(), inScript: { environment, sleep, script, timeLimit, streams } };
-      return (await runWithState(this.caller, () => this.answerCall(call))).exitCode;
+      return exitedWith([name, ...argv], (await runWithState(this.caller, () => this.answerCall(call))).exitCode);
     }
     const namesInput = name === 'kafka-lab' && (argv.includes('-') || argv[0] === 'shell');
     const readsInput = namesInput || this.tools.get(name)?.readsInput;
@@ -116,6 +116,6 @@ export class PortableLabShell implements LabShell {
     const call = { ...words, input: readsInput ? streams.readInput() : new Uint8Array() };
     const { texts, exitCode } = await runWithState(this.caller, () => this.answerCall(call));
     for (const { stream, text } of texts) streams.output.write(stream, text);
-    return exitCode;
+    return exitedWith([name, ...argv], exitCode);
   }
 }

@@ -1,4 +1,4 @@
-import type { CommandOutcome } from '../../base/text/commandOutcome';
+import type { CommandResult } from '../../base/text/commandResult';
 import type { Phrase } from '../../base/text/phrase';
 
 // What the shell tells `kafka-lab test` about its script: where it is, and which failures the script does not handle.
@@ -31,17 +31,17 @@ export type Obstacle =
 export interface ScriptWatcher {
   /** The statement that has begun or printed last. The shell sets it. */
   site: Site | undefined;
-  /** See `OutcomeListener`. */
+  /** See `TestRequest`. */
   readonly language: string | undefined;
   /** @param isAsked the script may handle a failure of the command, as in a loop that polls */
   wantsHint(words: readonly string[], isAsked: boolean): boolean;
   /** Gets each of our commands at its end. */
-  noteOutcome(outcome: CommandOutcome, site: Site | undefined): void;
+  noteResult(result: CommandResult, site: Site | undefined): void;
   /**
    * Gets each failure that the script does not handle. Returns whether the script may go on.
    * @param isBeforeAnd a later success of the same command still handles it
    */
-  noteUnhandled(outcome: CommandOutcome, site: Site | undefined, isBeforeAnd: boolean): boolean;
+  noteUnhandled(result: CommandResult, site: Site | undefined, isBeforeAnd: boolean): boolean;
   /** One of Kafka's tools cannot run, and `!` expects that. */
   noteExpected(site: Site | undefined): void;
   /** The script ends after this call. */
@@ -85,7 +85,7 @@ export interface Question {
 }
 
 export interface Failure {
-  readonly outcome: CommandOutcome;
+  readonly result: CommandResult;
   readonly site: Site | undefined;
   /** The exit code of its pipeline is 0. */
   isHidden?: boolean;

@@ -1,6 +1,6 @@
 import type { Environment } from '../interfaces/processes';
 import type { ShellClock, ShellSystem } from '../interfaces/shell';
-import { currentCommand } from '../process/commandState';
+import { changedState, currentCommand } from '../process/commandState';
 import { signalExitCodes } from '../process/exitCodes';
 import type { Streams } from '../terminal/streams';
 import { type Channels, OwnInput, OwnOutput } from './channels';
@@ -41,6 +41,7 @@ export interface SessionOptions {
   readonly simulatesTime?: boolean;
   /** With it, a script does not wait for the jobs that it leaves behind. */
   readonly watcher?: ScriptWatcher | undefined;
+  readonly reportProblem?: Session['reportProblem'];
 }
 
 /** `$$` in a shell that simulates time. Jobs get the following numbers in every shell. */
@@ -209,7 +210,7 @@ export class ShellSession {
     const input = this.connect(streams);
     this.time.forgetClock();
     if (isFirstLine && this.time.isSimulated) state.startMs = this.time.elapsedMs(state);
-    const { tools, startProcess, programs, extraPrograms = new Map(), watcher } = this.options;
+    const { tools, startProcess, programs, extraPrograms = new Map(), watcher, reportProblem } = this.options;
     const caller = currentCommand();
     const stopScript = (message?: string) => {
       if (session.isStopped) return;
@@ -233,12 +234,13 @@ export class ShellSession {
       stop: (message) => stopScript(state.isInteractive || !message ? message : message + realBashAdvice),
       isStopped: false,
       watcher,
+      reportProblem,
     };
     const shared = {
       state,
       channels,
       session,
-      process: state.isInteractive ? caller : { ...caller, stopScript },
+      process: state.isInteractive ? caller : changedState(caller, { stopScript }),
       runner: interpreter,
       watch: watcher && { last: {} },
     };

@@ -1,7 +1,7 @@
-import type { CommandOutcome, OutcomeListener } from '../../base/text/commandOutcome';
+import type { TestRequest } from '../../base/text/commandResult';
 import type { CommandState } from '../interfaces/processes';
 import type { StubCall } from '../interfaces/shell';
-import { runWithState } from '../process/commandState';
+import { changedState, runWithState } from '../process/commandState';
 import { dockerNames } from '../process/dockerNames';
 import { Output } from '../terminal/output';
 import { InputInterrupted, type Streams } from '../terminal/streams';
@@ -13,7 +13,7 @@ import { scratchFile } from './scratchFiles';
 import { shellPath, toolArgument } from './shellPaths';
 import { letJobsWork, waitsOfTool } from './toolWaits';
 import { VisibleFiles } from './visibleFiles';
-import { noteOutcome } from './watching';
+import { noteResult } from './watching';
 
 /** The tool that a command calls, also with a folder and with .sh, .bat or .cmd; undefined if it calls none. */
 export function toolNamed(context: Context, command: string): string | undefined {
@@ -26,7 +26,7 @@ export function toolNamed(context: Context, command: string): string | undefined
   // Windows ignores the case of a program's name.
   const program = name.toLowerCase().replace(/\.exe$/, '');
   if (!dockerNames.includes(program) || /\.(?:sh|bat|cmd)$/.test(command)) return undefined;
-  const state = { ...context.process, ...placeOf(context) };
+  const state = changedState(context.process, placeOf(context));
   return runWithState(state, () => tools.simulatesDocker?.(own.streams.output)) ? program : undefined;
 }
 
@@ -51,16 +51,15 @@ export async function runToolInShell(context: Context, name: string, args: reado
   // The shell of a container runs inside the limit of `docker exec`.
   const outerLimit = context.process.timeLimit;
   const isTyped = context.state.scriptName === undefined && !context.state.isJob && task.limits.length === 0;
-  const outcomes: CommandOutcome[] = [];
-  const command: CommandState = {
-    ...context.process,
+  const isWatched = context.watch !== undefined && !context.isSleep;
+  const command = changedState(context.process, {
     ...place,
     ...waitsOfTool(context, limit ? task.sleep : sleepOf(context, [name, ...args])),
     timeLimit: limit ?? outerLimit,
     forgetInterrupt,
-    ...(context.watch && !context.isSleep && { outcomeListener: listenerFor(context, outcomes) }),
+    ...(isWatched && { test: testRequestOf(context) }),
     caller: () => (isTyped ? 'person' : 'script'),
-  };
+  });
   const streams = streamsOf(context);
   const kind = channels.get(1)?.sink instanceof Pipe ? 'pipe' : 'file';
   const call = { name, argv, ...place, umask: 0o022, output: streams.isTerminal(1) ? 'terminal' : kind } as const;
@@ -68,9 +67,10 @@ export async function runToolInShell(context: Context, name: string, args: reado
   countTime(context);
   task.scheduler.timers.noteProgress();
   try {
-    const exitCode = await runWithState(command, () => session.tools.run(call, streams));
+    const result = await runWithState(command, () => session.tools.run(call, streams));
+    const { exitCode, inner = [] } = result;
     streams.output.flush();
-    for (const outcome of outcomes) noteOutcome(context, outcome);
+    if (isWatched) for (const each of [...inner, result]) noteResult(context, each);
     if (
       exitCode === 0 &&
       context.state.isJob &&
@@ -92,12 +92,10 @@ export async function runToolInShell(context: Context, name: string, args: reado
   }
 }
 
-/** With `docker exec`, one call has several outcomes. */
-function listenerFor({ session, watch }: Context, outcomes: CommandOutcome[]): OutcomeListener {
+function testRequestOf({ session, watch }: Context): TestRequest {
   const watcher = session.watcher!;
   return {
     language: watcher.language,
-    note: (outcome) => outcome.exitCode !== undefined && outcomes.push(outcome),
     wantsHint: (words) => watcher.wantsHint(words, watch?.question !== undefined),
   };
 }

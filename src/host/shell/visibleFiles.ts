@@ -1,6 +1,6 @@
 import type { FileStatus, FileSystem } from '../interfaces/files';
 import type { ShellDisks, ShellSystem } from '../interfaces/shell';
-import { runWithState } from '../process/commandState';
+import { changedState, runWithState } from '../process/commandState';
 import { readWholeFile } from './channels';
 import type { Context } from './context';
 import { hostPath, rootedPath } from './shellPaths';
@@ -121,6 +121,6 @@ export class VisibleFiles {
     const { session, state } = this.context;
     const disks = session.tools.disks?.(session.own.streams.output);
     const place = { folder: state.folder, environment: state.variables.environment() };
-    return disks && runWithState({ ...this.context.process, ...place }, () => question(disks));
+    return disks && runWithState(changedState(this.context.process, place), () => question(disks));
   }
 }

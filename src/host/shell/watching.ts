@@ -1,4 +1,4 @@
-import { type CommandOutcome, cannotRun, meansCannotRun } from '../../base/text/commandOutcome';
+import { type CommandResult, cannotRun, meansCannotRun } from '../../base/text/commandResult';
 import { dockerNames } from '../process/dockerNames';
 import { nullChannel } from './channels';
 import type { Context } from './context';
@@ -73,23 +73,23 @@ function answer(context: Context, { kind, outer }: Question, failure: Failure, h
 
 function pass({ session }: Context, question: Question | undefined, failure: Failure): void {
   if (question && !question.isAnswered) question.failures.push(failure);
-  else if (!session.watcher!.noteUnhandled(failure.outcome, failure.site, failure.isBeforeAnd === true)) session.stop();
+  else if (!session.watcher!.noteUnhandled(failure.result, failure.site, failure.isBeforeAnd === true)) session.stop();
 }
 
 /** Call it at the end of each of our commands. */
-export function noteOutcome(context: Context, outcome: CommandOutcome): void {
+export function noteResult(context: Context, result: CommandResult): void {
   const { site, question } = context.watch!;
-  context.session.watcher!.noteOutcome(outcome, site);
-  if (outcome.problems.length === 0) return;
-  const canBeHandled = outcome.exitCode !== 0;
-  if (!outcome.problems.some(meansCannotRun))
-    return pass(context, canBeHandled ? question : undefined, { outcome, site });
-  const isKafkasTool = !['kafka-lab', ...dockerNames].includes(outcome.words[0]!);
+  context.session.watcher!.noteResult(result, site);
+  if (result.problems.length === 0) return;
+  const canBeHandled = result.exitCode !== 0;
+  if (!result.problems.some(meansCannotRun))
+    return pass(context, canBeHandled ? question : undefined, { result, site });
+  const isKafkasTool = !['kafka-lab', ...dockerNames].includes(result.words[0]!);
   const isNegated = question?.kind === '!' && question.site === site;
   // `while ! kafka-topics` waits for a success that cannot come.
   const isPolled = question?.outer?.kind === 'condition' && context.loopDepth > 0;
   if (canBeHandled && isKafkasTool && isNegated && !isPolled) context.session.watcher!.noteExpected(site);
-  else pass(context, undefined, { outcome, site });
+  else pass(context, undefined, { result, site });
 }
 
 /** Call it with the error of a builtin, or of a program that the shell contains. */
@@ -102,7 +102,7 @@ export function noteCommandError(context: Context, name: string, error: CommandE
   if (!(error instanceof MissingInput) || !context.watch || context.channels.get(2) === nullChannel) return;
   const problem = { severity: 'missing-input', kind: 'MissingInput', message, missingFile } as const;
   const { site, question } = context.watch;
-  pass(context, question, { outcome: { words: [name], problems: [problem], exitCode: 1 }, site });
+  pass(context, question, { result: { words: [name], problems: [problem], exitCode: 1 }, site });
 }
 
 /** No statement has begun, so the error brings its own line. */
@@ -114,10 +114,12 @@ export function noteWrongSyntax(context: Context, { message, line }: WrongSyntax
 }
 
 /** Ends the script of a test. The shell of a container has no watcher, so there it fails the `docker` around it. */
-export function noteObstacle({ session, watch, process: { outcome } }: Context, obstacle: Obstacle): void {
+export function noteObstacle({ session, watch }: Context, obstacle: Obstacle): void {
   if (session.watcher) {
     session.watcher.noteObstacle(obstacle, watch?.site);
     session.stop();
   } else if (obstacle.kind !== 'endless-wait' && obstacle.kind !== 'host')
-    outcome?.note(cannotRun(obstacle.kind === 'program' ? `${obstacle.name}: command not found` : obstacle.message));
+    session.reportProblem?.(
+      cannotRun(obstacle.kind === 'program' ? `${obstacle.name}: command not found` : obstacle.message),
+    );
 }

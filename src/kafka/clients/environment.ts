@@ -18,8 +18,8 @@ export interface ClientEnvironment {
   readonly clock: ClientClock;
   readonly random: ClientRandom;
   readonly log: (line: string) => void;
-  /** Is called for each log line with the level ERROR, and for an error that a tool prints without its logger. */
-  readonly noteError?: (message: string) => void;
+  /** Is called for each log line with the level ERROR. */
+  readonly noteErrorLine?: (message: string) => void;
   /** Receives the settings of each client that is about to connect. A client of ZooKeeper has none. */
   readonly noteClient?: ((client: StartedClient | 'zookeeper-client') => void) | undefined;
   /** Receives the servers that the user has named for a client, also those whose names do not resolve. */
@@ -51,6 +51,6 @@ export interface ClientRandom {
 
 /** Prints a log4j line with the cluster's current time. */
 export function logNow(environment: ClientEnvironment, level: 'WARN' | 'ERROR', message: string, logger: string): void {
-  if (level === 'ERROR') environment.noteError?.(message);
+  if (level === 'ERROR') environment.noteErrorLine?.(message);
   environment.log(logLine(environment.clock.nowMs, level, message, logger));
 }

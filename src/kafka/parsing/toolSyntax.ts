@@ -4,10 +4,14 @@ import { parseArgparse } from './argparse4j';
 import { parseJopt } from './joptSimple';
 import type { GivenOption, Grammar, Reading } from './reading';
 
-/** What a tool declares beside its options, so that a call can be read without running it. */
+/** What a tool declares beside its options, so that no other code must guess it from the tool's name. */
 export interface ToolSyntax extends Purpose {
   /** Undefined for a script without a parser of joptsimple or argparse4j. */
   readonly grammar?: (release: Release) => Grammar;
+  /** The tool runs until its input ends or it is stopped, so a signal is its usual end. */
+  readonly isEndless?: true;
+  /** What it prints if all goes well. Default: a text. */
+  readonly prints?: 'records' | 'nothing';
   /** For a tool whose grammar does not say everything. `parsed` is what the grammar gives. */
   readonly refine?: (parsed: ParsedWords, argv: readonly string[]) => ParsedWords;
 }

@@ -34,11 +34,10 @@ export function logStackTrace(context: ToolOutput & ToolCluster, thrown: JavaExc
 
 /**
  * Prints an error as the tools for consumer, share and streams groups do (ConsumerGroupCommand.printError).
- * @param error the exception, whose stack trace follows, or else a name for `noteUndone`
+ * @param error the exception, whose stack trace follows, or else the kind of the problem
  */
 export function printError(context: ToolOutput, message: string, error: JavaException | string): void {
-  context.noteErrorMessage?.(message);
-  context.noteUndone?.(error, message);
+  context.reportProblem?.(typeof error === 'string' ? { kind: error, message } : { thrown: error, message });
   context.out(`\nError: ${message}`);
   if (typeof error !== 'string') context.err(stackTraceText(error));
 }

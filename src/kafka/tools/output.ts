@@ -14,7 +14,7 @@ export function printLog(
   logger: string,
   thrown?: JavaException,
 ): void {
-  if (level === 'ERROR') context.environment.noteError?.(thrown?.message ?? message);
+  if (level === 'ERROR') context.environment.noteErrorLine?.(thrown?.message ?? message);
   context.err(logLine(context.environment.clock.nowMs, level, message, logger));
   if (thrown) context.err(stackTraceText(thrown));
 }

@@ -73,15 +73,24 @@ export const toolSyntaxes: Readonly<Record<string, () => ToolSyntax>> = {
 /** A tool that is not simulated only says so. */
 const notSimulated: ToolSyntax = { effect: 'reads' };
 
+/** For kafka-run-class, the tool of the class and its arguments. */
+function calledTool(name: string, argv: readonly string[]): readonly [tool: string, argv: readonly string[]] {
+  if (name !== 'kafka-run-class') return [name, argv];
+  const [mainClass = '', ...rest] = fromClassOn(argv);
+  const tool = toolOfClass(mainClass);
+  return tool === undefined ? [name, argv] : [tool, rest];
+}
+
 /** Reads a call of one of Kafka's tools with the tool's own parser. */
 export function readToolCall(name: string, argv: readonly string[]): TypedCall {
-  if (name === 'kafka-run-class') {
-    const [mainClass = '', ...rest] = fromClassOn(argv);
-    const tool = toolOfClass(mainClass);
-    if (tool !== undefined) return readToolCall(tool, rest);
-  }
-  const syntax = toolSyntaxes[name]?.() ?? notSimulated;
-  return typedCall(name, parsedWords(syntax, argv), syntax);
+  const [tool, toolArgv] = calledTool(name, argv);
+  const syntax = toolSyntaxes[tool]?.() ?? notSimulated;
+  return typedCall(tool, parsedWords(syntax, toolArgv), syntax);
+}
+
+/** What the tool of a command line declares about itself. Undefined unless it is a simulated tool of Kafka. */
+export function syntaxOf([name = '', ...argv]: readonly string[]): ToolSyntax | undefined {
+  return toolSyntaxes[calledTool(name, argv)[0]]?.();
 }
 
 /** The help texts of a tool's option. Undefined for another program. */

@@ -48,12 +48,11 @@ export async function runCommand<O>(
     const exitCode = await (typeof work === 'object' && 'next' in work ? runWaiting(work) : work);
     return typeof exitCode === 'number' ? exitCode : 0;
   } catch (error) {
-    if (error instanceof Thrown || error instanceof CallFailed) context.noteFailure?.(error.thrown);
+    if (error instanceof Thrown || error instanceof CallFailed) context.reportProblem?.({ fatal: error.thrown });
     if (error instanceof Thrown) return fail(context, error.thrown, error.thrownIn, options);
     if (error instanceof CallFailed) return fail(context, error.thrown, 'command', options);
     if (!(error instanceof ToolExit)) throw error;
-    context.noteErrorMessage?.(error.message);
-    context.noteUndone?.('Refused', error.message);
+    context.reportProblem?.({ kind: 'Refused', message: error.message });
     print(context, error.lines);
     return 1;
   }

@@ -19,6 +19,17 @@ export interface ToolCall {
   readFile(path: string, encoding?: 'utf8' | 'latin1'): string | undefined;
 }
 
+/** What a tool tells its caller about an error. It becomes a `Problem` of the command's result. */
+export type ToolProblem =
+  /** The exception that ends the tool. */
+  | { readonly fatal: JavaException }
+  /** The tool goes on after this exception. The message is the tool's own, if it prints one. */
+  | { readonly thrown: JavaException; readonly message?: string }
+  /** An error without an exception. Golden files list its kind. If it needs no hint, a terminal gets none for it. */
+  | { readonly kind: string; readonly message: string; readonly needsNoHint?: true }
+  /** The message for a tool or a class that this release lacks, and a question for the releases that have it. */
+  | { readonly missing: string; readonly isIn: (profile: Profile) => boolean };
+
 /** A tool's standard output and standard error. Hints, labs and tests also learn here how the tool has failed. */
 export interface ToolOutput {
   /** Prints a line to standard output. The order between standard output and standard error is kept. */
@@ -36,20 +47,10 @@ export interface ToolOutput {
   checkError(): boolean;
   /** The width of the terminal at standard output, or undefined without one. */
   readonly columns: number | undefined;
-  /** Gets the exception that ends the tool's command. */
-  readonly noteFailure?: (thrown: JavaException) => void;
-  /**
-   * Gets each other part of the tool's job that stays undone, whatever the exit code will be. It fails a test.
-   * @param error the exception, or a name for this kind of error that golden files will list
-   * @param message default: that of the exception
-   */
-  readonly noteUndone?: (error: JavaException | string, message?: string) => void;
-  /** Gets the message for a tool or a class that this release lacks, and a question for the releases that have it. */
-  readonly noteMissing?: (message: string, isIn: (profile: Profile) => boolean) => void;
+  /** Gets each part of the tool's job that stays undone, whatever the exit code will be. The tool prints it itself. */
+  readonly reportProblem?: (problem: ToolProblem) => void;
   /** Gets the result of the tool's parser, before the command runs. */
   readonly noteParsed?: ((parsed: ParseOutcome<unknown>) => void) | undefined;
-  /** Gets an error that the tool prints without an exception and without its logger. */
-  readonly noteErrorMessage?: ((message: string) => void) | undefined;
 }
 
 /** The only ways in which a tool reads and changes the cluster's state. */

@@ -8,8 +8,7 @@ import type { KeeperLink } from '../../host/browser/saving/fileKeeper';
 import { runProcess } from '../../host/browser/scheduler';
 import { wasmDatabases } from '../../host/browser/sqlite/wasmDatabases';
 import { useHost } from '../../host/host';
-import type { Environment } from '../../host/interfaces/processes';
-import type { ToolResult } from '../../host/interfaces/shell';
+import type { Environment, ProgramResult } from '../../host/interfaces/processes';
 import { MemoryFiles } from '../../host/memory/memoryFiles';
 import { innerCommandState } from '../../host/process/commandState';
 import { AccidentService } from '../accident/accidentService';
@@ -65,9 +64,10 @@ export async function startEngine(keeper: Remote<KeeperLink>) {
 }
 
 /** Runs a command as a new process, and collects its output. If it would wait for others, it ends as after Ctrl-C. */
-function run(call: EngineCall): Promise<ToolResult> {
+async function run(call: EngineCall): Promise<ProgramResult> {
   const { folder = homeFolder, environment = {}, input = new Uint8Array() } = call;
-  return runProcess({ folder, environment }, () =>
+  const { texts, exitCode } = await runProcess({ folder, environment }, () =>
     runCaptured(innerCommandState({ folder, environment, ownsProcess: false }), { ...call, input }),
   );
+  return { texts, exitCode };
 }

@@ -1,6 +1,6 @@
 import { err, ok, type Result } from '../../base/result';
 import { type Phrase, PhraseError, verbatim } from '../../base/text/phrase';
-import { cliContext, runCaptured } from '../../entry/commands';
+import { runCaptured, serviceContext } from '../../entry/commands';
 import type { CliContext } from '../../features/common/command/context';
 import { homePlace } from '../../host/browser/browserHost';
 import { runProcess } from '../../host/browser/scheduler';
@@ -21,7 +21,7 @@ export function asCommand<T>(
   return runProcess(place ?? homePlace, async () => {
     try {
       const streams = capturingStreams(new Uint8Array(), () => undefined);
-      return ok(await action(await cliContext([], streams, ['kafka-lab'])));
+      return ok(await action(await serviceContext(streams, ['kafka-lab'])));
     } catch (error) {
       return err(error instanceof PhraseError ? error.phrase : failureText(error, [], false)[0]!);
     } finally {

@@ -6,7 +6,6 @@ import { requireTrusted } from '../../host/files/ownership';
 import { waitForLock } from '../../host/files/processLock';
 import { replaceText } from '../../host/files/wholeText';
 import { fileSystem } from '../../host/host';
-import type { CommandState } from '../../host/interfaces/processes';
 import { join } from '../../host/paths';
 import { clusterFileIn, labFolder } from '../locations/clusterPaths';
 
@@ -30,22 +29,6 @@ export interface Repair {
   readonly command: string;
   /** The state of the cluster to which it applies. */
   readonly position: string;
-}
-
-/** The `problem` of a consumer that has printed no record. */
-export const readNothing = 'no records';
-
-/** A higher exit code means that a signal, such as Ctrl-C, has ended the command. */
-const maxOwnExitCode = 128;
-
-/** How a command has ended. `state` is the one with which it has run. */
-export function outcomeOfRun(name: string, exitCode: number, state: CommandState): Omit<StepRun, 'words'> {
-  const hasFailed = exitCode > 0 && exitCode <= maxOwnExitCode;
-  if (hasFailed) return { hasFailed, problem: `exit ${state.toolFailure?.exception ?? exitCode}` };
-  // A consumer also logs an error when its --timeout-ms ends it.
-  if (name === 'kafka-console-consumer')
-    return { hasFailed, problem: state.hasPrintedRecord ? undefined : readNothing };
-  return { hasFailed, problem: state.toolFailure?.exception ?? (state.hasLoggedError ? 'logged error' : undefined) };
 }
 
 const maxRuns = 200;

@@ -7,7 +7,7 @@ import { replaceText } from '../../host/files/wholeText';
 import { fileSystem } from '../../host/host';
 import type { SystemError } from '../../host/interfaces/files';
 import { basename, dirname, join } from '../../host/paths';
-import { absolutePath, currentCommand } from '../../host/process/commandState';
+import { absolutePath, commandListener, currentCommand } from '../../host/process/commandState';
 import { pathExists } from '../store/clusterFile';
 
 /**
@@ -97,7 +97,7 @@ function recoverActiveLab(home: string, start: string): string | undefined {
   const [id] = startedLabIds(home)
     .filter((each) => each.startsWith(start))
     .sort((one, other) => changedMs(other) - changedMs(one));
-  const { warn } = currentCommand();
+  const warn = commandListener()?.warn;
   if (id === undefined || !warn) return id;
   requireTrusted(clusterFileIn(home));
   const message = keepDamaged(join(home, activeLabFile));

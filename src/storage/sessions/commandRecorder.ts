@@ -78,7 +78,7 @@ export class CommandRecorder {
   ) {}
 
   /** The same streams, but this recorder sees their input. */
-  listeningTo(streams: Streams): Streams {
+  listeningTo<Given extends Streams>(streams: Given): Given {
     const readInput = () => {
       const bytes = streams.readInput();
       this.noteInput(bytes);

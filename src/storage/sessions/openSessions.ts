@@ -1,7 +1,6 @@
 import { setDefaultZone } from '../../base/jvm/timeZone';
 import { ClusterFileError, damagedFileError } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
-import { onFileRead } from '../../host/files/wholeText';
 import { fileSystem } from '../../host/host';
 import type { CommandState } from '../../host/interfaces/processes';
 import { currentCommand } from '../../host/process/commandState';
@@ -60,7 +59,6 @@ export async function withRecorder<T>(recorder: CommandRecorder, action: () => P
   const command = currentCommand();
   const outer = recorders.get(command);
   recorders.set(command, recorder);
-  onFileRead(command, (path, bytes) => recorders.get(command)?.noteFile(path, bytes));
   try {
     return await action();
   } finally {

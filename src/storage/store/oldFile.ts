@@ -1,7 +1,7 @@
 import { withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
 import { currentHost, fileSystem } from '../../host/host';
-import { currentCommand } from '../../host/process/commandState';
+import { commandListener } from '../../host/process/commandState';
 import { pathExists } from './clusterFile';
 import { freeSnapshotName, snapshotFolderOf, snapshotPathOf } from './snapshotPaths';
 
@@ -33,5 +33,5 @@ export function keepOldFile(path: string): void {
       fileSystem().removeIfExists(draft);
     }
   });
-  currentCommand().keptOldFile = snapshot;
+  commandListener()?.noteKeptFile(snapshot);
 }

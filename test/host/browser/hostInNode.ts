@@ -33,7 +33,7 @@ export class StartedCommand {
     });
     this.exitCode = runProcess({ folder: homeFolder, environment: {}, signal: this.ctrlC.signal }, () =>
       runCommand(name!, argv, { ...streams, language }).finally(() => streams.output.flush()),
-    );
+    ).then(({ exitCode }) => exitCode);
     onTestFinished(async () => void (await this.interrupt()));
   }
 

@@ -2,6 +2,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { join, win32 } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { toText } from '../../../src/base/bytes';
+import { exitedWith } from '../../../src/base/text/commandResult';
 import { answerCall } from '../../../src/entry/commands';
 import { currentHost, useHost } from '../../../src/host/host';
 import { ShellEndedError, type StubCall } from '../../../src/host/interfaces/shell';
@@ -18,13 +19,13 @@ const until = (check: () => void) => vi.waitFor(check, { timeout: 60_000, interv
 
 /** Tools for the tests. The consumer prints what a test puts into `records`, until a signal comes. */
 function fakeTools(records: string[] = []) {
-  const run = async ({ name, argv }: StubCall, streams: Streams): Promise<number> => {
+  const run = async ({ name, argv }: StubCall, streams: Streams) => {
     const { output } = streams;
     if (name === 'show') {
       await streams.waitForInput?.('readInput');
       const { FROM } = currentCommand().environment;
       output.write(1, `${argv} ${FROM} ${streams.isTerminal(1)} ${toText(streams.readInput())}`);
-      return 0;
+      return exitedWith([name], 0);
     }
     for (;;) {
       for (const record of records.splice(0)) output.write(1, `${record}\n`);
@@ -32,7 +33,7 @@ function fakeTools(records: string[] = []) {
       const exitCode = await currentCommand().sleep(60_000, () => records.length > 0);
       if (exitCode === undefined) continue;
       output.write(2, 'closed\n');
-      return exitCode;
+      return exitedWith([name], exitCode);
     }
   };
   return { names: ['show', 'fake-consumer'], run };
@@ -111,7 +112,7 @@ test("an error in a tool's wake-up condition goes to that tool, and the line con
     await currentCommand()
       .sleep(60_000, failingCheck)
       .catch(({ message }) => output.write(2, `the tool reports: ${message}\n`));
-    return 1;
+    return exitedWith(['waiter'], 1);
   };
   const shell = new TestSession({ tools: { names: ['waiter'], run } });
   expect(await shell.run('waiter; echo $?')).toEqual({ output: 'the tool reports: replaced\n1\n', exitCode: 0 });

@@ -2,6 +2,7 @@ import { mkdtempSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { exitedWith } from '../../../src/base/text/commandResult';
 import { currentHost } from '../../../src/host/host';
 import { type SessionOptions, ShellSession } from '../../../src/host/shell/shellSession';
 import type { Sleep } from '../../../src/host/shell/tasks';
@@ -21,7 +22,7 @@ export class TestSession {
 
   constructor(options: Partial<SessionOptions> = {}) {
     const folder = options.folder ?? newFolder();
-    const tools = { names: [], run: async () => 0 };
+    const tools = { names: [], run: async () => exitedWith([], 0) };
     this.session = new ShellSession({
       system: currentHost(),
       folder,

@@ -5,7 +5,7 @@ import type { GivenOption, Reading } from '../../../kafka/parsing/reading';
 import { readToolCall } from '../../../kafka/tools/readToolCall';
 import { missingToolMessage, tools } from '../../../kafka/tools/registry';
 import { parseOnly } from '../../../kafka/tools/withoutCluster';
-import { refusalOf } from '../../common/command/toolRuns/toolWatcher';
+import { refusalOf } from '../../common/command/toolRuns/toolProblems';
 
 /** A command line: the tool's name and its arguments. */
 export type Words = readonly string[];

@@ -1,7 +1,6 @@
 import { configCatalog } from '../../../base/profiles/configs/configCatalog';
 import type { ConfigDefinition } from '../../../base/profiles/configs/configDefinition';
 import type { Phrase } from '../../../base/text/phrase';
-import { currentCommand } from '../../../host/process/commandState';
 import { parseConfig } from '../../../sim/cluster/configs/configValue';
 import { suggestedCommand } from '../../common/command/hints/suggestedCommand';
 import { readTable } from '../explain/glossary/entries';
@@ -48,7 +47,7 @@ export function* settingSlips(call: Call, situation: Situation): Iterable<Slip> 
   }
   const ofReader = (name: string) => settings.find((each) => each.level === 'reader' && each.name === name);
   const separator = ofReader('key.separator');
-  const { subject = {} } = currentCommand().toolFailure ?? {};
+  const { subject = {} } = situation.exception ?? {};
   const lacksSeparator = 'missingInLine' in subject && subject.missingInLine === 'key separator';
   if (separator && !ofReader('parse.key') && !call.has('reader-config')) {
     const mended = guessed(call.spliced(separator.option.at, 0, `--${separator.option.name}`, 'parse.key=true'));

@@ -1,3 +1,4 @@
+import type { JavaException } from '../../../base/jvm/exception';
 import type { Phrase } from '../../../base/text/phrase';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { Call, Words } from './call';
@@ -19,6 +20,8 @@ export interface Situation {
   /** Undefined in a drill, which gives nothing about its cluster away. */
   readonly view: StoredCluster | undefined;
   readonly hasFailed: boolean;
+  /** See `CommandResult`. */
+  readonly exception: JavaException | undefined;
   /** The history's offset when the tool began. */
   readonly firstOffset: number;
   readonly unreadFile: string | undefined;

@@ -28,13 +28,13 @@ export async function slipNote(
   run: ToolRun,
   surroundings: Surroundings,
 ): Promise<{ readonly text: Phrase; readonly isCause: boolean } | undefined> {
-  const { parsed, words, files, hasFailed, firstOffset, unreadFile } = run;
+  const { parsed, words, files, hasFailed, exception, firstOffset, unreadFile } = run;
   const { session, packageFolder } = surroundings;
   if (!parsed?.reading) return undefined;
   const call = new Call(words, parsed, session.view.profile, files);
   const showsHelp = !call.isAccepted && call.refusal === undefined;
   if (showsHelp) return undefined;
-  let situation: Situation = { view: session.view, packageFolder, hasFailed, firstOffset, unreadFile };
+  let situation: Situation = { view: session.view, packageFolder, hasFailed, exception, firstOffset, unreadFile };
   let mending = await mend(call, situation);
   // Only a command with a slip takes the time to read its lab.
   if (mending.slips.length > 0 && (await surroundings.isClusterHidden())) {

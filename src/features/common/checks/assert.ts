@@ -1,7 +1,6 @@
 import { printEnvelope } from '../../../base/text/envelope';
 import { translatorFor } from '../../../base/text/language';
 import { loadPaint } from '../../../base/text/paint';
-import { currentCommand } from '../../../host/process/commandState';
 import { type CliContext, CliRefusal, CliUsageError, ConditionIsFalse } from '../command/context';
 import { warnOfLoss } from '../command/hints/lossWarning';
 import { forLearner } from '../command/hints/promptWords';
@@ -37,11 +36,10 @@ export async function assertChecks(
     if (failed.length > 0) throw new ConditionIsFalse();
     return;
   }
-  const { outcome } = currentCommand();
-  if (outcome && failed.length > 0) {
-    const inLanguage = translatorFor(outcome.listener.language);
+  if (failed.length > 0) {
+    const inLanguage = translatorFor(context.streams.notes.test?.language);
     const message = failed.map((verdict) => checkResultText(verdict, inLanguage)).join('\n');
-    outcome.note({ severity: 'failed-assert', kind: 'FailedAssert', message });
+    context.reportProblem({ severity: 'failed-assert', kind: 'FailedAssert', message });
   }
   if (options.format === 'json') printEnvelope(context.print, 'assert', verdicts.map(checkResultJson));
   else {

@@ -1,3 +1,4 @@
+import type { CommandResult, Problem, ResultNotes } from '../../../base/text/commandResult';
 import { english, type Message, PhraseError, type ReplacedSentences } from '../../../base/text/phrase';
 import type { ColourCodes } from '../../../base/text/visible';
 import type { CallReader } from '../../../base/typedCall';
@@ -7,6 +8,11 @@ import type { ProgressReport } from '../../../host/terminal/progress';
 import type { Streams } from '../../../host/terminal/streams';
 import type { CommandCause } from '../../../sim/model/causes';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
+
+/** The streams of a running command. Besides its two outputs, it writes the notes for its result. */
+export interface CommandStreams extends Streams {
+  readonly notes: ResultNotes;
+}
 
 /** The input, output and files of a kafka-lab command. Commands use this object, and never `process`. */
 export interface CliContext {
@@ -26,12 +32,14 @@ export interface CliContext {
   readonly withCluster: <T>(path: string, action: (session: ClusterSession) => T) => T;
   /** Like `runCaptured` below, but in the folder and with the input that `call` names. */
   readonly runCall: (call: ToolCall) => Promise<ToolResult>;
-  /** Like `runCaptured`, but the command prints to this command's streams. Returns its exit code. */
+  /** Like `runCaptured`, but the command prints to this command's streams, and gives it its result and exit code. */
   readonly runAttached: (name: string, argv: readonly string[]) => Promise<number>;
-  /** Runs a command in this process as if it were a program with these streams. Returns its exit code. */
-  readonly runAsProgram: (name: string, argv: readonly string[], streams: Streams) => Promise<number>;
+  /** Runs a command in this process as if it were a program with these streams. */
+  readonly runAsProgram: (name: string, argv: readonly string[], streams: Streams) => Promise<CommandResult>;
   /** This command's own streams, for a shell that runs inside it. */
-  readonly streams: Streams;
+  readonly streams: CommandStreams;
+  /** Adds to the command's result that it has left something undone. It prints nothing. */
+  readonly reportProblem: (problem: Problem) => void;
   /** Runs kafka-lab or a Kafka tool in this process, and returns its output. Closes every open session. */
   readonly runCaptured: (name: string, argv: readonly string[]) => Promise<ToolResult>;
   readonly readCall: CallReader;

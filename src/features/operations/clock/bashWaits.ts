@@ -1,14 +1,14 @@
 import { passedSleepNote, realTimeNote } from '../../../base/text/realTimeNote';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { currentHost } from '../../../host/host';
-import { currentCommand, runWithState } from '../../../host/process/commandState';
+import { bashScriptAround, changedState, currentCommand, runWithState } from '../../../host/process/commandState';
 import { interruptedExitCode } from '../../../host/process/exitCodes';
 import { realProgramCodes } from '../../../host/process/scriptClock';
 import { sleepMs } from '../../../host/shell/commands/options';
 import { parseTimeout } from '../../../host/shell/commands/timeoutCall';
 import type { Streams } from '../../../host/terminal/streams';
 import { currentPaths } from '../../../storage/locations/clusterPaths';
-import { bashScriptAround, bashTimeoutAround } from '../../common/command/scripts/bashScript';
+import { bashTimeoutAround } from '../../common/command/scripts/bashScript';
 import { scriptClockIfReadable, shellClocks } from '../../common/command/scripts/shellClock';
 
 /** A call of our `sleep` or `timeout` program in a real bash. */
@@ -58,7 +58,7 @@ async function sleepUntil(call: WaitCall, startMs: number, endMs: number): Promi
     sleeper.end();
   }
   // Node cannot see whether the script ignores the signal. If it does, the parent is still there.
-  const withoutSignals = { ...currentCommand(), sleep: async () => undefined };
+  const withoutSignals = changedState(currentCommand(), { sleep: async () => undefined });
   return runWithState(withoutSignals, () => sleepUntil(call, untilMs, endMs));
 }
 
@@ -113,5 +113,5 @@ async function moveClockTo(
   }
   streams.output.flush();
   const words = clock.advance(restMs).slice(1);
-  return runWithState({ ...currentCommand(), isSleepOfScript: true }, () => runKafkaLab(words));
+  return runWithState(changedState(currentCommand(), { isSleepOfScript: true }), () => runKafkaLab(words));
 }

@@ -1,10 +1,11 @@
+import { exitedWith } from '../../../base/text/commandResult';
 import { translatorFor } from '../../../base/text/language';
 import { shellText } from '../../../base/text/shell';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { currentHost } from '../../../host/host';
 import type { ProgramResult } from '../../../host/interfaces/processes';
 import type { ShellClock } from '../../../host/interfaces/shell';
-import { currentCommand, runWithState } from '../../../host/process/commandState';
+import { changedState, currentCommand, runWithState } from '../../../host/process/commandState';
 import { realProgramCodes } from '../../../host/process/scriptClock';
 import { wallClock } from '../../../host/process/wallClock';
 import { type Arguments, parseGnuOptions, parseOptions, withBeginnings } from '../../../host/shell/commands/options';
@@ -45,7 +46,7 @@ export async function runDate(clock: ShellClock, args: readonly string[], stream
   // A call that our own `date` accepts is English in every zone.
   const command = currentCommand();
   const environment = { ...command.environment, LC_ALL: 'C' };
-  return runWithState({ ...command, environment }, () => runComputersDate(clock, args, streams));
+  return runWithState(changedState(command, { environment }), () => runComputersDate(clock, args, streams));
 }
 
 const plainDate = /^(?:now|@\d+(?:\.\d{1,3})?|[-+]?\d+ (?:sec|second|min|minute|hour)s?(?: ago)?)$/;
@@ -111,7 +112,7 @@ async function ownDatePrints(
   isTrial = false,
 ): Promise<boolean> {
   const { folder, environment } = currentCommand();
-  const tools = { names: [], run: async () => 0, clock: () => clock };
+  const tools = { names: [], run: async () => exitedWith([], 0), clock: () => clock };
   const session = new ShellSession({ system: currentHost(), folder, environment: { TZ: environment.TZ }, tools });
   return (await session.run(`${shellText(['date', ...args])} ${isTrial ? '&>' : '2>'}/dev/null`, streams)) === 0;
 }
@@ -123,7 +124,7 @@ function computersDate(clock: ShellClock, args: readonly string[], zone?: string
   const folders = (command.environment.PATH ?? '').split(delimiter).filter((each) => !processes.scriptOnPath?.(each));
   const PATH = [...folders, '/usr/bin', '/bin'].join(delimiter);
   const environment = { ...command.environment, PATH, TZ: zone ?? command.environment.TZ ?? clock.timeZone };
-  return runWithState({ ...command, environment }, () =>
+  return runWithState(changedState(command, { environment }), () =>
     programs.capture('date', args, new Uint8Array(), command.folder),
   );
 }

@@ -1,3 +1,4 @@
+import { type CommandResult, cannotRun, exitedWith } from '../../../base/text/commandResult';
 import type { Message } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
 import { currentHost } from '../../../host/host';
@@ -5,9 +6,8 @@ import type { CommandState, Environment } from '../../../host/interfaces/process
 import type { ShellDisks } from '../../../host/interfaces/shell';
 import type { Completer } from '../../../host/interfaces/terminal';
 import { posixPaths } from '../../../host/memory/posixPaths';
-import { currentCommand, runWithState } from '../../../host/process/commandState';
+import { changedState, currentCommand, runWithState } from '../../../host/process/commandState';
 import { cannotExecuteExitCode, interruptedExitCode, notFoundExitCode } from '../../../host/process/exitCodes';
-import { noteCannotRun } from '../../../host/process/outcome';
 import { CommandError } from '../../../host/shell/errors';
 import { needsMoreInput } from '../../../host/shell/needsMoreInput';
 import { ShellSession } from '../../../host/shell/shellSession';
@@ -102,7 +102,8 @@ export class ContainerShell {
     if (!this.files.files.statusIfExists(folder)?.isDirectory() && !this.isOnDisk(folder))
       return this.failToStart(`chdir to cwd ("${folder}") failed: no such file or directory`, cannotExecuteExitCode);
     const tool = this.findTool(program, this.start);
-    if (tool !== undefined) return this.runToolInContainer(tool, argv, this.start, streams, this.lifetime.sleep);
+    if (tool !== undefined)
+      return (await this.runToolInContainer(tool, argv, this.start, streams, this.lifetime.sleep)).exitCode;
     const session = this.newSession();
     if (!this.hasProgram(session, program)) {
       const reason = program.includes('/') ? 'no such file or directory' : 'executable file not found in $PATH';
@@ -115,7 +116,7 @@ export class ContainerShell {
 
   private failToStart(reason: string, exitCode: number, advice = ''): number {
     const message = `OCI runtime exec failed: ${reason}${advice}`;
-    noteCannotRun(message);
+    this.context.reportProblem(cannotRun(message));
     this.context.err(message);
     return exitCode;
   }
@@ -152,25 +153,26 @@ export class ContainerShell {
     { folder, environment }: Place,
     streams: Streams,
     sleep: CommandState['sleep'],
-  ): Promise<number> {
+  ): Promise<CommandResult> {
     const { context, container, outer } = this;
+    // The problem of a tool that does not start belongs to `docker`.
+    const notStarted = exitedWith([name, ...argv], 1);
     if (container.jmxPort && environment.JMX_PORT === String(container.jmxPort)) {
       const error = `java.rmi.server.ExportException: Port already in use: ${container.jmxPort}`;
       streams.output.printMessage(`Error: Exception thrown by the agent : ${error}`);
       const advice = this.localized(jmxAdvice(container.name));
       printHintLine(streams, advice);
-      return 1;
+      return notStarted;
     }
     const server =
       name === 'kafka-run-class' ? argv.find((word) => word === 'kafka.Kafka') : /.*-server-.*/.exec(name)?.[0];
     if (server !== undefined) {
       const refusal = ['In a container, {0} is not simulated. Use docker stop and docker start', server] as const;
-      noteCannotRun(refusal);
+      context.reportProblem(cannotRun(refusal));
       streams.output.printMessage(this.localized(refusal));
-      return 1;
+      return notStarted;
     }
-    const state: CommandState = {
-      ...outer,
+    const state = changedState(outer, {
       environment: {
         ...outer.environment,
         KAFKA_OPTS: environment.KAFKA_OPTS,
@@ -179,15 +181,17 @@ export class ContainerShell {
       readFile: (path) => this.files.files.read(posixPaths.resolve(folder, path)),
       sleep,
       takesNoTurns: currentCommand().takesNoTurns,
-    };
+    });
     this.runningTools++;
     const readLine: Streams['readLine'] = async (prompt, meanwhile) => {
       const line = await currentHost().terminal.readLine(prompt, meanwhile);
       return this.lifetime.hasEnded() ? undefined : line;
     };
-    return runWithState(state, () =>
+    const result = await runWithState(state, () =>
       context.runAsProgram(name, this.withDiskPaths(argv, folder), { readLine, ...streams }),
     ).finally(() => this.runningTools--);
+    context.streams.notes.inner.push(result);
+    return result;
   }
 
   /** The tools find a file of a simulated disk only by its whole path. */
@@ -233,6 +237,7 @@ export class ContainerShell {
     return new ShellSession({
       ...this.start,
       system: { files: this.files.files, paths: posixPaths, user, processes, generators },
+      reportProblem: this.context.reportProblem,
       extraPrograms: containerPrograms(this.container, (message) => this.localized(message)),
       tools: {
         names: [],

@@ -1,6 +1,6 @@
+import { cannotRun, undone } from '../../../base/text/commandResult';
 import { UnknownEncoding } from '../../../base/text/unknownEncoding';
 import { notFoundExitCode } from '../../../host/process/exitCodes';
-import { noteCannotRun, noteError } from '../../../host/process/outcome';
 import { projectOf } from '../../../sim/model/containers';
 import { RefusedOperation } from '../../../sim/operations/operation';
 import { CliRefusal } from '../../common/command/context';
@@ -86,9 +86,8 @@ export async function runDocker(context: DockerContext, argv: readonly string[] 
   const project = context.withCluster(context.path, (session) => session.read(projectOf));
   if (!project) {
     const message = ['docker and sudo exist only for a cluster from: kafka-lab init --compose FILE'] as const;
-    noteCannotRun(
-      message,
-      argv ? adviceForSetUp('kafka-lab init --compose docker-compose.yml') : standInAdvice('sudo'),
+    context.reportProblem(
+      cannotRun(message, argv ? adviceForSetUp('kafka-lab init --compose docker-compose.yml') : standInAdvice('sudo')),
     );
     context.err(localized(context, message));
     return notFoundExitCode;
@@ -113,8 +112,7 @@ export async function runDocker(context: DockerContext, argv: readonly string[] 
   } catch (error) {
     if (!(error instanceof CliRefusal || error instanceof RefusedOperation || error instanceof UnknownEncoding))
       throw error;
-    if (error instanceof NotSimulated) noteCannotRun(error.phrase);
-    else noteError('Refused', error.phrase);
+    context.reportProblem(error instanceof NotSimulated ? cannotRun(error.phrase) : undone('Refused', error.phrase));
     printNotes(context, [error.phrase]);
     return 1;
   }

@@ -1,9 +1,10 @@
+import { cannotRun, type ResultNotes, undone } from '../../../base/text/commandResult';
 import { currentHost } from '../../../host/host';
 import { clusterKindCodes, clusterKindCommand } from '../../../host/process/dockerNames';
-import { notFoundExitCode } from '../../../host/process/exitCodes';
-import type { Streams } from '../../../host/terminal/streams';
+import { cannotExecuteExitCode, isSignalExitCode, notFoundExitCode } from '../../../host/process/exitCodes';
 import { CommandRecorder } from '../../../storage/sessions/commandRecorder';
 import { withRecorder } from '../../../storage/sessions/openSessions';
+import type { CommandStreams } from '../../common/command/context';
 import { mayReport } from '../../common/command/hints/freePlay';
 import { printHintLine } from '../../common/command/hints/hint';
 import { localized, userTranslator } from '../../common/command/language';
@@ -20,7 +21,7 @@ import { dockerArguments } from './commandLine';
 export async function runDockerProgram(
   name: string,
   typed: readonly string[],
-  streams: Streams,
+  streams: CommandStreams,
   openContext: (argv: readonly string[], commandWords: readonly string[]) => Promise<DockerContext>,
 ): Promise<number> {
   if (name === clusterKindCommand) return clusterKindCodes[clusterKind(streams.output)];
@@ -33,6 +34,7 @@ export async function runDockerProgram(
       ? dockerReporter({ streams, words, openContext: async () => context })
       : undefined;
     const exitCode = await withRecorder(new CommandRecorder(words), () => runDocker(context, argv));
+    reportExitOfDocker(streams.notes, exitCode);
     await report?.(exitCode === 0);
     if (exitCode === notFoundExitCode && currentHost().isInstalled && !mayBeFromCompose(context.path, streams.output))
       printHintLine(streams, localized(context, ['this shell never starts the real {0} again. Leave it: exit', name]));
@@ -40,4 +42,12 @@ export async function runDockerProgram(
   } catch (error) {
     return reportFailure(error, streams, userTranslator(context));
   }
+}
+
+/** The exit code of `docker exec` is that of any program in the container. One of Kafka's tools has its own result. */
+function reportExitOfDocker(notes: ResultNotes, exitCode: number): void {
+  const isExplained = notes.problems.length > 0 || exitCode === notes.inner.at(-1)?.exitCode;
+  if (isExplained || exitCode === 0 || isSignalExitCode(exitCode)) return;
+  const message = ['exits with {0}', exitCode] as const;
+  notes.report(exitCode >= cannotExecuteExitCode ? cannotRun(message) : undone('Failed', message));
 }

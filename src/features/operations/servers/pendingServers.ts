@@ -1,7 +1,7 @@
 import { unlessFailed } from '../../../base/unlessFailed';
 import { currentHost, fileSystem } from '../../../host/host';
 import { dirname, join } from '../../../host/paths';
-import { currentCommand } from '../../../host/process/commandState';
+import { bashScriptAround, currentCommand } from '../../../host/process/commandState';
 import { pollUntil } from '../../../host/process/pollUntil';
 import { serverProcessCommand } from '../../../host/process/serverProcess';
 import { wallClock } from '../../../host/process/wallClock';
@@ -13,7 +13,6 @@ import { foregroundFolderOf } from '../../../storage/locations/clusterPaths';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { isReplayed } from '../../../storage/sessions/openSessions';
 import type { CliContext } from '../../common/command/context';
-import { bashScriptAround } from '../../common/command/scripts/bashScript';
 import { startFilesOf } from '../../common/command/scripts/serverProcesses';
 import { kafkaHomeOf, updateHomeLog } from './homeLogs';
 import type { ScriptContext } from './scriptContext';

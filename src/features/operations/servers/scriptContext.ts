@@ -1,6 +1,6 @@
 import { DeadlineReached } from '../../../base/deadline';
+import { cannotRun, undone } from '../../../base/text/commandResult';
 import type { Message, Phrase } from '../../../base/text/phrase';
-import { noteCannotRun, noteError } from '../../../host/process/outcome';
 import type { CommandCause } from '../../../sim/model/causes';
 import { operatorFolderOf } from '../../../storage/locations/operatorFolder';
 import type { CliContext } from '../../common/command/context';
@@ -29,13 +29,13 @@ export function printHint({ cli }: Pick<ScriptContext, 'cli'>, hint: Message): v
 /** With -daemon, the script itself prints nothing, and exits with 0. */
 export function noteFailedStart(script: ScriptContext, file: string, reason: Phrase): void {
   const message: Message = ['the process of {0} has exited: {1}', file, reason];
-  noteError('StartFailed', message);
+  script.cli.reportProblem(undone('StartFailed', message));
   printHint(script, message);
 }
 
 /** Reports something that Kafka would do, but kafka-lab cannot simulate. Returns the exit code. */
 export function refuse({ cli }: ScriptContext, reason: Message): number {
-  noteCannotRun(reason);
+  cli.reportProblem(cannotRun(reason));
   cli.err(`kafka-lab: ${localized(cli, cli.streams.isTerminal(2) ? withLabAdvice(reason) : reason)}`);
   return 1;
 }

@@ -1,8 +1,7 @@
-import { currentCommand } from '../../../host/process/commandState';
+import { bashScriptAround, currentCommand } from '../../../host/process/commandState';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { currentRecorder, currentReplay } from '../../../storage/sessions/openSessions';
 import { currentActivity } from '../../common/activity/current';
-import { bashScriptAround } from '../../common/command/scripts/bashScript';
 
 /**
  * Whether a start or stop script returns before its node has joined or stopped, as Kafka's does. That needs a calling

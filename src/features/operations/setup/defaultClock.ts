@@ -1,8 +1,7 @@
-import { currentCommand } from '../../../host/process/commandState';
+import { bashScriptAround, currentCommand } from '../../../host/process/commandState';
 import type { ClockMode } from '../../../storage/sessions/clock';
 import { currentActivity } from '../../common/activity/current';
 import { isAtPrompt } from '../../common/command/hints/shellOffer';
-import { bashScriptAround } from '../../common/command/scripts/bashScript';
 
 /** The clock of an `init` without --clock. Time is real, unless kafka-lab runs the script. */
 export function defaultClock(): ClockMode {

@@ -2,7 +2,7 @@ import type { Phrase } from '../../../base/text/phrase';
 import { withWriteErrors } from '../../../host/files/fileErrors';
 import { unlessMissing } from '../../../host/files/unlessMissing';
 import { fileSystem } from '../../../host/host';
-import { absolutePath, currentCommand } from '../../../host/process/commandState';
+import { absolutePath } from '../../../host/process/commandState';
 import { privateDataOf, restoreCluster, saveCluster } from '../../../storage/files/savedClusters';
 import { importedSnapshotName, saveSnapshot } from '../../../storage/files/snapshots';
 import { isClusterFile, pathExists, requireCluster } from '../../../storage/store/clusterFile';
@@ -52,8 +52,7 @@ export function importCluster(
   removeSpareCluster(context.ownPath);
   if (!options.force) requireNoLabHere(context);
   const path = context.ownPath;
-  const { outcome } = currentCommand();
-  if (outcome && !fileSystem().exists(absolutePath(file))) outcome.unreadFile = file;
+  if (!fileSystem().exists(absolutePath(file))) context.streams.notes.unreadFile = file;
   restoreCluster(absolutePath(file), path, context.wallClock, forceHint(command, file, options), /* isImported */ true);
   // `kafka-lab reset` returns to this snapshot.
   saveSnapshot(path, importedSnapshotName, context.wallClock);

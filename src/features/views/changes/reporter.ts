@@ -2,7 +2,7 @@ import { storedWords } from '../../../base/secrets/storedWords';
 import { loadPaint } from '../../../base/text/paint';
 import { escapeControls } from '../../../base/text/visible';
 import { ClusterFileError } from '../../../host/files/fileErrors';
-import { currentCommand } from '../../../host/process/commandState';
+import { commandListener } from '../../../host/process/commandState';
 import type { Streams } from '../../../host/terminal/streams';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { currentPaths } from '../../../storage/locations/clusterPaths';
@@ -128,7 +128,7 @@ function clusterCheck(before: LossState, mayGoBack: boolean): (view: StoredClust
 function warnOfWrongSetting(): void {
   const setting = reportSetting();
   if (!['', 'always', 'never'].includes(setting))
-    currentCommand().warn?.(["KAFKA_LAB_REPORT must be always or never, not '{0}'. It is ignored.", setting]);
+    commandListener()?.warn(["KAFKA_LAB_REPORT must be always or never, not '{0}'. It is ignored.", setting]);
 }
 
 /** A report that the user has asked for does not depend on the window. */

@@ -1,3 +1,4 @@
+import type { CommandResult } from '../../../base/text/commandResult';
 import { translatorFor } from '../../../base/text/language';
 import { PhraseError, phraseOf, verbatim } from '../../../base/text/phrase';
 import { unlessFailed } from '../../../base/unlessFailed';
@@ -48,7 +49,7 @@ type RunCaptured = (
 /** What a cluster gets from main.ts. */
 interface Support {
   readonly runCaptured: RunCaptured;
-  readonly runAsProgram: (name: string, argv: readonly string[], streams: Streams) => Promise<number>;
+  readonly runAsProgram: (name: string, argv: readonly string[], streams: Streams) => Promise<CommandResult>;
   readonly programs: ProgramSupport;
 }
 
@@ -248,9 +249,9 @@ class TestCluster implements ClusterMethods {
     const runCall = async (written: Call, streams: Streams) => {
       const call = this.withOwnInit(written);
       processes.runWithState(outside, () => this.prepareFile(call));
-      const exitCode = await this.support.runAsProgram(call.name, call.argv, streams);
+      const result = await this.support.runAsProgram(call.name, call.argv, streams);
       await processes.runWithState(outside, () => this.ports?.update());
-      return exitCode;
+      return result;
     };
     return this.computer.run(() => runTestScript(runCall, text, options));
   }

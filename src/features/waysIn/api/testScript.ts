@@ -1,12 +1,12 @@
 import { toText } from '../../../base/bytes';
-import { cannotRun } from '../../../base/text/commandOutcome';
+import { type CommandResult, cannotRun } from '../../../base/text/commandResult';
 import { translatorFor } from '../../../base/text/language';
 import { shellText } from '../../../base/text/shell';
 import { userText, withPlainLines } from '../../../base/text/userText';
 import { currentHost } from '../../../host/host';
 import type { Environment } from '../../../host/interfaces/processes';
 import type { ShellDisks, StubCall } from '../../../host/interfaces/shell';
-import { currentCommand, runWithState } from '../../../host/process/commandState';
+import { changedState, currentCommand, runWithState } from '../../../host/process/commandState';
 import { interruptedExitCode } from '../../../host/process/exitCodes';
 import { Collector } from '../../../host/shell/channels';
 import { optionsInFirstLine } from '../../../host/shell/commands/scripts';
@@ -27,7 +27,7 @@ import type { RunResult, ShellOptions } from './types';
 const defaultTimeoutMs = 30_000;
 
 /** Runs kafka-lab or one of Kafka's tools as the current command. */
-export type RunCall = (call: Call, streams: Streams) => Promise<number>;
+export type RunCall = (call: Call, streams: Streams) => Promise<CommandResult>;
 
 export interface ScriptResult extends RunResult {
   /** We end a command that would wait for ever. That is no failure, unless `set -e` skips the rest of the script. */
@@ -49,9 +49,9 @@ export async function runTestScript(runCall: RunCall, text: string, options: She
   const variables = Object.entries(env).flatMap(([name, value]) => (value === undefined ? [] : [[name, `${value}`]]));
   let hasEndedTool = false;
   const runNotingEnd: RunCall = async (call, toolStreams) => {
-    const toolExitCode = await runCall(call, toolStreams);
-    hasEndedTool ||= toolExitCode === interruptedExitCode;
-    return toolExitCode;
+    const result = await runCall(call, toolStreams);
+    hasEndedTool ||= result.exitCode === interruptedExitCode;
+    return result;
   };
   const session = testShell(runNotingEnd, output, { variables: Object.fromEntries(variables) });
   const exitCode = await runInTestShell(session, { name: 'script', text, args: args.map(String) }, streams, limit);
@@ -111,20 +111,19 @@ export function runInTestShell(
   limit: ScriptLimit,
 ): Promise<number> {
   const { sleep, runWithinLimit } = limit;
-  const state = { ...currentCommand(), ownsProcess: false, sleep, runWithinLimit, workBudget: limit };
+  const state = changedState(currentCommand(), { ownsProcess: false, sleep, runWithinLimit, workBudget: limit });
   return runWithState(state, async () => {
     const failure = await session.run(shellText(['set', ...optionsInFirstLine(text), '--', ...args]), streams);
     return failure === 0 ? session.runScript(name, text, streams, setUp) : failure;
   }).finally(() => streams.output.flush());
 }
 
-async function runToolOnTestCluster(runCall: RunCall, call: StubCall, streams: Streams): Promise<number> {
+async function runToolOnTestCluster(runCall: RunCall, call: StubCall, streams: Streams): Promise<CommandResult> {
   if (needsProcess(call)) {
     const refusal = ['kafka-lab {0} needs a process of its own. Start it with cluster.env', call.argv[0]!] as const;
     streams.output.printMessage(translatorFor(streams.language)(refusal));
     const problem = cannotRun(['kafka-lab {0} needs a process of its own.', call.argv[0]!], shellAdvice);
-    currentCommand().outcomeListener?.note({ words: [call.name, ...call.argv], problems: [problem], exitCode: 1 });
-    return 1;
+    return { words: [call.name, ...call.argv], problems: [problem], exitCode: 1 };
   }
   return inCluster(() => runCall(call, streams));
 }
@@ -132,7 +131,7 @@ async function runToolOnTestCluster(runCall: RunCall, call: StubCall, streams: S
 /** The shell's own variables do not name the cluster. */
 export function inCluster<T>(action: () => T): T {
   const command = currentCommand();
-  return runWithState({ ...command, environment: { ...command.environment, ...clusterVariables } }, action);
+  return runWithState(changedState(command, { environment: { ...command.environment, ...clusterVariables } }), action);
 }
 
 function disksOf(disks: ShellDisks): ShellDisks {

@@ -1,12 +1,16 @@
 import { toBytes } from '../../../base/bytes';
 import { jsonValueOf } from '../../../base/schemas';
 import { storedWords } from '../../../base/secrets/storedWords';
-import type { CommandOutcome, Problem } from '../../../base/text/commandOutcome';
+import {
+  type KnownResult,
+  type Problem,
+  resultFileVariable,
+  resultLanguageVariable,
+} from '../../../base/text/commandResult';
 import { shellQuote, shellText } from '../../../base/text/shell';
 import { currentHost, fileSystem } from '../../../host/host';
 import { basename, join } from '../../../host/paths';
 import { currentCommand, innerCommandState, runWithState } from '../../../host/process/commandState';
-import { outcomeFileVariable, outcomeLanguageVariable } from '../../../host/process/outcome';
 import { optionsInFirstLine } from '../../../host/shell/commands/scripts';
 import { bytesOf, textOf } from '../../../host/shell/rawBytes';
 import { homeFolderName } from '../../../storage/locations/clusterPaths';
@@ -14,11 +18,12 @@ import { conditionAdvice } from '../../common/command/scripts/setUpAdvice';
 import { choiceVariables } from '../../common/command/scripts/testedScript';
 import { launcherOf } from '../../common/commandsOnPath/links';
 import { currentClusterProblem } from './clusterProblem';
+import { lineOfCommand, sourcedPathsIn } from './scriptCommands';
 import { maxOutputMegabytes, ScriptOutput } from './scriptOutput';
 import { limitFailure, type ScriptShell, type TestScript } from './scriptRun';
 import { type Place, Verdict } from './verdict';
 
-/** The line that follows the outcomes of the set-up in their file. */
+/** The line that follows the results of the set-up in their file. */
 const endOfSetUp = 'end of the set-up';
 const startName = 'start';
 
@@ -30,22 +35,22 @@ export const inBash: ScriptShell = async (context, script, { scratch }) => {
   const files = fileSystem();
   const support = currentHost().processes.programSupport!();
   const inScratch = (name: string) => join(scratch, name);
-  const [start, outcomes, setUpOutput, temporary] = [
+  const [start, results, setUpOutput, temporary] = [
     inScratch(startName),
-    inScratch('outcomes'),
+    inScratch('results'),
     inScratch('set-up-output'),
     inScratch('tmp'),
   ];
   files.makeFolder(temporary);
-  for (const path of [outcomes, setUpOutput]) files.write(path, '');
-  files.write(start, startLines(script, scratch, setUpOutput, outcomes).join('\n'));
+  for (const path of [results, setUpOutput]) files.write(path, '');
+  files.write(start, startLines(script, scratch, setUpOutput, results).join('\n'));
   const environment = {
     ...withoutUsersSettings(),
     ...choiceVariables(script),
     KAFKA_LAB_HOME: inScratch(homeFolderName),
     KAFKA_LAB_TEST_LANGUAGE: 'en',
-    [outcomeFileVariable]: outcomes,
-    [outcomeLanguageVariable]: script.language,
+    [resultFileVariable]: results,
+    [resultLanguageVariable]: script.language,
     XDG_DATA_HOME: scratch,
     TMPDIR: temporary,
     BASH_ENV: start,
@@ -57,7 +62,7 @@ export const inBash: ScriptShell = async (context, script, { scratch }) => {
     { folder: script.folder!, environment },
     { ms: script.limitMs, outputBytes: maxOutputMegabytes * 1e6 },
   );
-  const verdict = verdictOf(files.readText(outcomes), script);
+  const verdict = verdictOf(files.readText(results), script);
   const output = new ScriptOutput();
   // The temporary folder has another name in each run.
   output.write(bytesOf(textOf(verdict.isInSetUp ? files.read(setUpOutput) : run.output).replaceAll(scratch, '')));
@@ -69,12 +74,9 @@ export const inBash: ScriptShell = async (context, script, { scratch }) => {
   return { verdict, output, notes: [], notesForFailure: [], usedFiles: [], sourcedFiles: sourcedFilesOf(script) };
 };
 
-/** bash does not tell us, so the text must. A variable before a path is taken for the script's folder. */
 function sourcedFilesOf({ text, setUp, folder }: TestScript): readonly string[] {
-  const commands = `${setUp?.text ?? ''}\n${text}`.matchAll(
-    /^(?:[^#\n]*[\s;&|({])?(?:\.|source)\s.*?(?<![$\w])((?:[\w.-]+\/)*[\w.-]+\.sh)\b/gm,
-  );
-  return Array.from(commands, ([, path]) => join(folder!, path!));
+  const paths = [setUp?.text ?? '', text].flatMap(sourcedPathsIn);
+  return paths.map((path) => currentHost().paths.resolve(folder!, path));
 }
 
 /** Only the permission to start real programs is meant for the script too. */
@@ -91,7 +93,7 @@ function startLines(
   { text, setUp, folder }: TestScript,
   scratch: string,
   setUpOutput: string,
-  outcomes: string,
+  results: string,
 ): readonly string[] {
   const setOptionsOf = (script: string) => {
     const options = optionsInFirstLine(script);
@@ -108,31 +110,31 @@ function startLines(
       `. ${shellQuote(path)} > ${shellQuote(setUpOutput)} 2>&1`,
       '{ _kl_code=$?; set +eux +o pipefail; } 2> /dev/null',
       '[ "$_kl_code" = 0 ] || exit "$_kl_code"',
-      `cd ${shellQuote(folder!)} && echo ${shellQuote(endOfSetUp)} >> ${shellQuote(outcomes)} || exit`,
+      `cd ${shellQuote(folder!)} && echo ${shellQuote(endOfSetUp)} >> ${shellQuote(results)} || exit`,
     );
   }
   return [...lines, ...setOptionsOf(text), ''];
 }
 
 /** We cannot see what bash does with an exit code, so no failure counts as handled. */
-function verdictOf(outcomeLines: string, script: TestScript): Verdict {
+function verdictOf(resultLines: string, script: TestScript): Verdict {
   const verdict = new Verdict(script.setUp !== undefined);
-  const lines = outcomeLines.split('\n');
-  const outcomes = lines.map((line) => jsonValueOf(line) as CommandOutcome | undefined);
+  const lines = resultLines.split('\n');
+  const results = lines.map((line) => jsonValueOf(line) as KnownResult | undefined);
   const ended = new Set(
-    outcomes
+    results
       .filter((each) => each?.exitCode !== undefined && each.problems.length > 0)
       .map((each) => shellText(each!.words)),
   );
-  for (const [at, outcome] of outcomes.entries()) {
+  for (const [at, result] of results.entries()) {
     if (lines[at] === endOfSetUp) verdict.endSetUp();
-    // Only the outcome at the end of a command has its hint.
-    if (!outcome || (outcome.exitCode === undefined && ended.has(shellText(outcome.words)))) continue;
+    // Only the result at the end of a command has its hint.
+    if (!result || (result.exitCode === undefined && ended.has(shellText(result.words)))) continue;
     const source = verdict.isInSetUp ? script.setUp! : { path: script.path ?? script.name, text: script.text };
-    const place = outcome.problems.length > 0 ? placeOf(outcome.words, source) : undefined;
-    const problems = outcome.problems.map(asInBash);
-    verdict.noteOutcome({ ...outcome, problems }, place);
-    if (problems.length > 0) verdict.noteUnhandled({ ...outcome, problems }, place);
+    const place = result.problems.length > 0 ? placeOf(result.words, source) : undefined;
+    const problems = result.problems.map(asInBash);
+    verdict.noteResult({ ...result, problems }, place);
+    if (problems.length > 0) verdict.noteUnhandled({ ...result, problems }, place);
   }
   return verdict;
 }
@@ -143,15 +145,6 @@ function asInBash(problem: Problem): Problem {
   return problem.severity === 'failed-assert' ? { ...problem, advice: conditionAdvice } : problem;
 }
 
-/** The line is known only if a single one has all words of the command. */
 function placeOf(words: readonly string[], { path, text }: { readonly path: string; readonly text: string }): Place {
-  const lines = text.split('\n');
-  const fitting = [...lines.keys()].filter(
-    (at) => !/^\s*#/.test(lines[at]!) && words.every((word) => lines[at]!.includes(word)),
-  );
-  return {
-    file: path,
-    line: fitting.length === 1 ? fitting[0]! + 1 : undefined,
-    command: shellText(storedWords(words)),
-  };
+  return { file: path, line: lineOfCommand(words, text), command: shellText(storedWords(words)) };
 }

@@ -1,10 +1,10 @@
-import { cannotRun } from '../../../base/text/commandOutcome';
+import { cannotRun } from '../../../base/text/commandResult';
 import { BorrowedFolder } from '../../../host/box/borrowedFolder';
 import { Box, needPhrase } from '../../../host/box/box';
 import { relativePath } from '../../../host/files/relativePath';
 import { currentHost } from '../../../host/host';
 import { join } from '../../../host/paths';
-import { currentCommand, runWithState } from '../../../host/process/commandState';
+import { changedState, currentCommand, runWithState } from '../../../host/process/commandState';
 import { optionsInFirstLine, runSourced } from '../../../host/shell/commands/scripts';
 import type { Context } from '../../../host/shell/context';
 import { shellPath } from '../../../host/shell/shellPaths';
@@ -61,7 +61,7 @@ export const inBuiltInShell: ScriptShell = async (context, script, { scratch, ke
     const command = currentCommand();
     const environment = { ...command.environment, ...choiceVariables(script) };
     box.takeRefusal();
-    const exitCode = await runWithState({ ...command, environment }, () =>
+    const result = await runWithState(changedState(command, { environment }), () =>
       context.runAsProgram(call.name, call.argv, streams),
     );
     const need = box.takeRefusal();
@@ -72,7 +72,7 @@ export const inBuiltInShell: ScriptShell = async (context, script, { scratch, ke
         watcher.placeOf(watcher.site),
       );
     }
-    return exitCode;
+    return result;
   };
   const setUp = script.setUp && setUpIn(script.setUp, watcher, verdict, printedBySetUp, script.folder!);
   keptFile.keep();

@@ -1,8 +1,9 @@
 import { shortened } from '../../../base/text/columns';
-import { type CommandOutcome, meansCannotRun } from '../../../base/text/commandOutcome';
+import { type CommandResult, meansCannotRun } from '../../../base/text/commandResult';
 import { firstNames, type Message, type Phrase } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
 import type { Obstacle, ScriptWatcher, Site } from '../../../host/shell/scriptWatcher';
+import { syntaxOf } from '../../../kafka/tools/readToolCall';
 import { adviceForServers, shellAdvice, standInAdvice } from '../../common/command/scripts/setUpAdvice';
 import { nearestCommand } from '../../course/labs/attempt/nearestCommand';
 import type { ScriptOutput } from './scriptOutput';
@@ -104,21 +105,22 @@ export class ShellWatcher implements ScriptWatcher {
     return true;
   }
 
-  noteOutcome(outcome: CommandOutcome, site: Site | undefined): void {
+  noteResult(result: CommandResult, site: Site | undefined): void {
     const place = this.placeOf(site);
-    this.verdict.noteOutcome(outcome, place);
-    const mayPrint = /^kafka-(?!lab$|console-producer$)/.test(outcome.words[0]!) && !this.verdict.isInSetUp;
+    this.verdict.noteResult(result, place);
+    const tool = syntaxOf(result.words);
+    const mayPrint = tool !== undefined && tool.prints !== 'nothing' && !this.verdict.isInSetUp;
     if (place && mayPrint && site !== this.printingSite) this.output.mark(() => place, { isSilent: true });
   }
 
-  noteUnhandled(outcome: CommandOutcome, site: Site | undefined, isBeforeAnd: boolean): boolean {
+  noteUnhandled(result: CommandResult, site: Site | undefined, isBeforeAnd: boolean): boolean {
     this.hasFailedInList ||=
-      site?.isCalledInList === true && outcome.exitCode !== 0 && !outcome.problems.some(meansCannotRun);
-    const problems = outcome.problems.map((each) => ({
+      site?.isCalledInList === true && result.exitCode !== 0 && !result.problems.some(meansCannotRun);
+    const problems = result.problems.map((each) => ({
       ...each,
       advice: each.advice ?? adviceForFile(each.missingFile),
     }));
-    this.verdict.noteUnhandled({ ...outcome, problems }, this.placeOf(site), isBeforeAnd);
+    this.verdict.noteUnhandled({ ...result, problems }, this.placeOf(site), isBeforeAnd);
     return this.verdict.failure === undefined;
   }
 

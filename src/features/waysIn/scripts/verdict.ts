@@ -1,4 +1,4 @@
-import { type CommandOutcome, meansCannotRun, type Problem } from '../../../base/text/commandOutcome';
+import { type KnownResult, meansCannotRun, type Problem } from '../../../base/text/commandResult';
 import type { Phrase } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
 
@@ -34,7 +34,7 @@ export interface ScriptError extends Finding {
 }
 
 /**
- * Judges one run of a script from the outcomes of our commands, in both shells. It knows no golden file, so it only
+ * Judges one run of a script from the results of our commands, in both shells. It knows no golden file, so it only
  * lists the errors that such a file could expect.
  */
 export class Verdict {
@@ -56,11 +56,11 @@ export class Verdict {
   }
 
   /** Call it for each of our commands, also for one that the script handles. */
-  noteOutcome(outcome: CommandOutcome, place: Place | undefined): void {
-    const { words, problems, exitCode } = outcome;
+  noteResult(result: KnownResult, place: Place | undefined): void {
+    const { words, problems, exitCode } = result;
     if (this.failure) return;
     this.hasCalledUs ||= !this.isInSetUp;
-    this.lastFailed = problems[0] && findingOf(outcome, problems[0], place);
+    this.lastFailed = problems[0] && findingOf(result, problems[0], place);
     if (!problems[0] && exitCode === 0) this.awaited.delete(shellText(words));
     if (words[0] !== 'kafka-lab' || words[1] !== 'init') return;
     if (this.isInSetUp) this.hasSetUpCluster ||= exitCode === 0;
@@ -70,18 +70,18 @@ export class Verdict {
     }
   }
 
-  /** Call it after `noteOutcome`, unless the script handles the failure. See `ScriptWatcher.noteUnhandled`. */
-  noteUnhandled(outcome: CommandOutcome, place: Place | undefined, isBeforeAnd = false): void {
+  /** Call it after `noteResult`, unless the script handles the failure. See `ScriptWatcher.noteUnhandled`. */
+  noteUnhandled(result: KnownResult, place: Place | undefined, isBeforeAnd = false): void {
     if (this.failure) return;
     if (isBeforeAnd) {
-      this.awaited.set(shellText(outcome.words), () => this.noteUnhandled(outcome, place));
+      this.awaited.set(shellText(result.words), () => this.noteUnhandled(result, place));
       return;
     }
-    const worst = outcome.problems.find(({ severity }) => severity !== 'error' || this.isInSetUp);
-    if (worst) return this.fail(findingOf(outcome, worst, place));
-    for (const problem of outcome.problems) {
-      const name = `${toolOf(outcome.words)}: ${problem.kind}`;
-      if (!this.errorsByName.has(name)) this.errorsByName.set(name, { ...findingOf(outcome, problem, place), name });
+    const worst = result.problems.find(({ severity }) => severity !== 'error' || this.isInSetUp);
+    if (worst) return this.fail(findingOf(result, worst, place));
+    for (const problem of result.problems) {
+      const name = `${toolOf(result.words)}: ${problem.kind}`;
+      if (!this.errorsByName.has(name)) this.errorsByName.set(name, { ...findingOf(result, problem, place), name });
     }
   }
 
@@ -113,8 +113,8 @@ function toolOf([name = '', command = '']: readonly string[]): string {
   return ['kafka-lab', 'docker'].includes(name) && /^[a-z-]+$/.test(command) ? `${name} ${command}` : name;
 }
 
-function findingOf(outcome: CommandOutcome, problem: Problem, place: Place | undefined): Finding {
-  const { words, hint, clusterProblem } = outcome;
+function findingOf(result: KnownResult, problem: Problem, place: Place | undefined): Finding {
+  const { words, hint, clusterProblem } = result;
   const facts = { place, message: problem.message, hint: problem.advice ?? hint };
   // The state of the cluster is not the reason why a command cannot run.
   if (meansCannotRun(problem) || problem.severity === 'missing-input')

@@ -6,6 +6,7 @@ import type { Duplex, Writable } from 'node:stream';
 import { spellingsOf } from '../../../base/text/commandNames';
 import { shellQuote } from '../../../base/text/shell';
 import { unlessFailed } from '../../../base/unlessFailed';
+import type { ProgramResult } from '../../interfaces/processes';
 import {
   type LabShell,
   type LabTool,
@@ -14,7 +15,6 @@ import {
   ShellTimeoutError,
   type ShellTools,
   type ToolCall,
-  type ToolResult,
 } from '../../interfaces/shell';
 import { clusterKindCommand, dockerNames } from '../../process/dockerNames';
 import { mayChangeClockMode } from '../../process/scriptClock';
@@ -43,7 +43,7 @@ export class LabBash implements LabShell {
   constructor(
     folder: string,
     tools: ReadonlyMap<string, LabTool>,
-    private readonly answerCall: (call: ToolCall) => Promise<ToolResult>,
+    private readonly answerCall: (call: ToolCall) => Promise<ProgramResult>,
     private readonly linksFolder: string,
     private readonly timeoutMs = defaultTimeoutMs,
     clock?: ShellTools['clock'],

@@ -1,11 +1,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type CommandOutcome, cannotRun } from '../../../base/text/commandOutcome';
+import { type CommandResult, cannotRun, resultFileVariable } from '../../../base/text/commandResult';
 import { translatorFor } from '../../../base/text/language';
 import { english, type Message } from '../../../base/text/phrase';
 import { shellQuote } from '../../../base/text/shell';
 import { notFoundExitCode } from '../../process/exitCodes';
-import { outcomeFileVariable } from '../../process/outcome';
 import { dockerFolderMark } from './dockerGuard';
 
 // A script under test passes its checks on the simulation, and skips its waits. So it must not reach real servers
@@ -47,13 +46,13 @@ function refusal(name: string, wayToAllow: string): Message {
 }
 
 function shScript(name: string, message: string): string {
-  const outcome: CommandOutcome = { words: [name], problems: [cannotRun(message)], exitCode: 1 };
+  const result: CommandResult = { words: [name], problems: [cannotRun(message)], exitCode: 1 };
   return `#!/bin/sh
 { set +aeux; } 2>/dev/null
 case " $${allowVariable} " in
   *[,\\ ]${name}[,\\ ]*) ;;
   *) printf '%s\\n' ${shellQuote(message)} >&2
-    printf '%s\\n' ${shellQuote(JSON.stringify(outcome))} >>"\${${outcomeFileVariable}:-/dev/null}"
+    printf '%s\\n' ${shellQuote(JSON.stringify(result))} >>"\${${resultFileVariable}:-/dev/null}"
     exit 1 ;;
 esac
 _kl_rest=$PATH:

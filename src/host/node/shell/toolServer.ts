@@ -115,7 +115,7 @@ async function answer(folder: string, pid: string, tools: ShellTools, docker: Do
   let exitCode = 1;
   const restore = adoptProcessSettings(call);
   try {
-    if (runsHere) exitCode = await runWithState(state, () => tools.run(call, stub.streams()));
+    if (runsHere) exitCode = (await runWithState(state, () => tools.run(call, stub.streams()))).exitCode;
     if (call.name === 'kafka-lab' && bringsCluster.test(call.argv[0] ?? '')) isCompose();
   } finally {
     restore();

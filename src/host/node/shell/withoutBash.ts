@@ -3,7 +3,7 @@ import { currentHost } from '../../host';
 import type { CommandState, Environment } from '../../interfaces/processes';
 import type { Shell } from '../../interfaces/shell';
 import { portableShell } from '../../portableShell';
-import { currentCommand, runWithState } from '../../process/commandState';
+import { changedState, currentCommand, runWithState } from '../../process/commandState';
 import { shellPath } from '../../shell/shellPaths';
 import type { Sleep } from '../../shell/tasks';
 import { withTypedPaths } from '../../shell/typedPaths';
@@ -19,7 +19,7 @@ const portable = portableShell({
     return runLine(sleepUntilSignal).finally(forgetInterrupt);
   },
   programs: process.platform === 'win32' ? windowsPrograms : unixPrograms,
-  startProcess: (job) => void runWithState({ ...currentCommand(), sleep: sleepWithoutSignals }, job),
+  startProcess: (job) => void runWithState(changedState(currentCommand(), { sleep: sleepWithoutSignals }), job),
 });
 
 /** For a Unix without bash, such as Alpine. */
@@ -58,7 +58,9 @@ function bashLikeState(): CommandState {
   const { homeFolder } = currentHost().user;
   const isProcessEnvironment = command.environment === process.env;
   const variables = isProcessEnvironment ? withCapitalNames(command.environment) : command.environment;
-  return { ...command, environment: { ...variables, HOME: shellPath(currentHost(), variables.HOME ?? homeFolder) } };
+  return changedState(command, {
+    environment: { ...variables, HOME: shellPath(currentHost(), variables.HOME ?? homeFolder) },
+  });
 }
 
 /** Windows ignores the case of a variable's name, and writes Path. Scripts expect PATH. */

@@ -73,7 +73,7 @@ function* add(session: Session, { entries, ...resource }: ResourceAcls): Waiting
   context.out(`Adding ACLs for resource \`${resourceText(resource)}\`: \n ${entriesText(session, added)}\n`);
   const bindings: readonly AclBinding[] = added.map((entry) => ({ ...resource, ...entry }));
   for (const refused of yield* service.create(bindings)) {
-    context.noteUndone?.(refused);
+    context.reportProblem?.({ thrown: refused });
     context.out(`Error while adding ACLs: ${refused.message}`);
     context.out(`${stackTraceText(refused)}\n`);
   }

@@ -112,7 +112,7 @@ function* describePasswords(context: ToolOutput, admin: AdminClient, names: read
     if (errorCode !== 'NONE') {
       const { exception, message } = exceptionOf({ errorCode, errorMessage });
       const name = exception.slice(exception.lastIndexOf('.') + 1);
-      context.noteUndone?.({ exception, message });
+      context.reportProblem?.({ thrown: { exception, message } });
       context.out(`Error retrieving SCRAM credential configs for user-principal '${user}': ${name}: ${message}`);
       continue;
     }

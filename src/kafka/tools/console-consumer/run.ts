@@ -183,6 +183,6 @@ function logError(
   thrown: JavaException,
   logger = versions[context.profile.toolVersion].logger,
 ): void {
-  context.noteUndone?.(thrown);
+  context.reportProblem?.({ thrown });
   printLog(context, 'ERROR', message, logger, thrown);
 }

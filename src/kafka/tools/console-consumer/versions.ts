@@ -149,4 +149,6 @@ export const syntax: ToolSyntax = {
     property: 'formatter-property',
     whitelist: 'include',
   },
+  isEndless: true,
+  prints: 'records',
 };

@@ -72,14 +72,18 @@ function* produce(context: ToolContext, options: ConsoleProducerOptions): Waitin
     if (!thrown) throw error;
     if (error instanceof Thrown) unanswered.count = 0;
     const missingInLine = error instanceof ReaderError && error.missingInLine;
-    context.noteFailure?.(missingInLine ? { ...thrown, subject: { missingInLine } } : thrown);
+    context.reportProblem?.({ fatal: missingInLine ? { ...thrown, subject: { missingInLine } } : thrown });
     if (!closesInShutdownHook) yield* producer.flush();
     fail(context, thrown);
     if (closesInShutdownHook) yield* producer.flush();
     return 1;
   } finally {
     if (unanswered.count > 0)
-      context.noteUndone?.('RecordsNotDelivered', 'It was stopped before its records were written.');
+      context.reportProblem?.({
+        kind: 'RecordsNotDelivered',
+        message: 'It was stopped before its records were written.',
+        needsNoHint: true,
+      });
   }
 }
 
@@ -257,6 +261,6 @@ function logError(
   const size = (bytes: Uint8Array | null) => (bytes === null ? 'null' : `${bytes.length} bytes`);
   const sizes = `key: ${size(key)}, value: ${size(value)}`;
   const message = `Error when sending message to topic ${topic} with ${sizes} with error:`;
-  context.noteUndone?.(thrown);
+  context.reportProblem?.({ thrown });
   printLog(context, 'ERROR', message, 'org.apache.kafka.clients.producer.internals.ErrorLoggingCallback', thrown);
 }

@@ -144,4 +144,6 @@ export const syntax: ToolSyntax = {
     property: 'reader-property',
     'request-required-acks': 'acks',
   },
+  isEndless: true,
+  prints: 'nothing',
 };

@@ -184,7 +184,7 @@ function* deleteOffsets(
     ? partitions.map(() => failure(result.errorCode, errorTexts[result.errorCode] ?? result.errorMessage))
     : result;
   const notDeleted = 'OffsetsNotDeleted';
-  for (const { answer } of failedTopics) context.noteUndone?.(exceptionOf(answer));
+  for (const { answer } of failedTopics) context.reportProblem?.({ thrown: exceptionOf(answer) });
   if (isFailure(result)) {
     if (result.errorCode === 'GROUP_ID_NOT_FOUND') printError(context, rules.noSuchGroup(group), notDeleted);
     else if (result.errorCode === 'INVALID_GROUP_ID') printError(context, rules.invalidGroup(group), notDeleted);

@@ -144,7 +144,7 @@ function* readRecords(
   const warning =
     `WARNING: Exiting before consuming the expected number of ${versions[context.profile.toolVersion].recordNoun}: ` +
     `timeout (${timeoutMs} ms) exceeded. You can use the --timeout option to increase the timeout.`;
-  context.noteUndone?.('TooFewRecords', warning);
+  context.reportProblem?.({ kind: 'TooFewRecords', message: warning });
   context.out(warning);
   return undefined;
 }

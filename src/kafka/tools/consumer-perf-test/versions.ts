@@ -100,4 +100,5 @@ export const syntax: ToolSyntax = {
   effect: 'changes',
   targets: ['topic', 'group'],
   synonyms: { 'broker-list': 'bootstrap-server', 'consumer.config': 'command-config', messages: 'num-records' },
+  isEndless: true,
 };

@@ -41,10 +41,7 @@ function* deleteAndPrint(
   for (const { topic, partition, lowWatermark, ...failure } of results) {
     const outcome =
       failure.errorCode === 'NONE' ? `low_watermark: ${lowWatermark}` : `error: ${throwableText(exceptionOf(failure))}`;
-    if (failure.errorCode !== 'NONE') {
-      context.noteErrorMessage?.(outcome);
-      context.noteUndone?.(exceptionOf(failure));
-    }
+    if (failure.errorCode !== 'NONE') context.reportProblem?.({ thrown: exceptionOf(failure) });
     context.out(`partition: ${topic}-${partition}\t${outcome}`);
   }
 }

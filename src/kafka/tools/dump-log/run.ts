@@ -31,7 +31,7 @@ export const dumpLog: Tool<BasicContext> = (context) => {
 
 function ignoreFile(context: BasicContext, file: string): void {
   const message = `Ignoring unknown file ${file}`;
-  context.noteUndone?.('FileIgnored', message);
+  context.reportProblem?.({ kind: 'FileIgnored', message });
   context.err(message);
 }
 

@@ -71,12 +71,12 @@ function* printOneTopic(
   const { context } = session;
   const { topic, partitions: requested } = filter;
   const failWith = (line: string) => {
-    context.noteUndone?.('Refused', line);
+    context.reportProblem?.({ kind: 'Refused', message: line });
     context.err(line);
     return 1;
   };
   const skip = (line: string) => {
-    context.noteUndone?.('PartitionSkipped', line);
+    context.reportProblem?.({ kind: 'PartitionSkipped', message: line });
     context.err(line);
   };
   const all = yield* partitionsOf(session, [topic]);
@@ -147,7 +147,7 @@ function* printMatchingPartitions(
     if (failed.errorCode === 'NONE') continue;
     const name = partitionText(failed);
     const reason = leaderLookupErrors.has(failed.errorCode) ? yield* waitForTimeout(session) : exceptionOf(failed);
-    context.noteUndone?.(reason);
+    context.reportProblem?.({ thrown: reason });
     context.err(`Skip getting offsets for topic-partition ${name} due to error: ${throwableText(reason)}`);
   }
   for (const { topic, partition, offset, errorCode } of [...listed].sort(order))

@@ -82,4 +82,5 @@ export const jmxRules = byRelease<JmxRules>({
 export const syntax: ToolSyntax = {
   grammar: (release) => jmxOptions[release],
   effect: 'reads',
+  isEndless: true,
 };

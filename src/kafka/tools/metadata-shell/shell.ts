@@ -53,7 +53,7 @@ export class MetadataShell {
   }
 
   private fail(line: string): void {
-    this.context.noteUndone?.('CommandFailed', line);
+    this.context.reportProblem?.({ kind: 'CommandFailed', message: line, needsNoHint: true });
     this.context.out(line);
   }
 

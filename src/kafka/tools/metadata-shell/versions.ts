@@ -119,4 +119,5 @@ export const syntax: ToolSyntax = {
     strayWords: [],
   }),
   effect: 'reads',
+  isEndless: true,
 };

@@ -169,8 +169,7 @@ function* sendRecords(
       const sentMs = clock.ownMs;
       const onCompletion = (thrown: JavaException | undefined) => {
         if (thrown) {
-          context.environment.noteError?.(thrown.message ?? thrown.exception);
-          context.noteUndone?.(thrown);
+          context.reportProblem?.({ thrown });
           context.err(stackTraceText(thrown));
         }
         if (thrown && !versions[context.profile.toolVersion].countsFailures) return;

@@ -152,4 +152,5 @@ export const syntax: ToolSyntax = {
   effect: 'changes',
   targets: ['topic'],
   synonyms: { 'producer-props': 'command-property', 'producer.config': 'command-config' },
+  isEndless: true,
 };

@@ -53,4 +53,5 @@ export const syntax: ToolSyntax = {
   grammar: (release) => replicaVerificationOptions[release],
   effect: 'reads',
   synonyms: { 'broker-list': 'bootstrap-server', 'topic-white-list': 'topics-include' },
+  isEndless: true,
 };

@@ -28,7 +28,7 @@ export function runClass(
     }
     if (streamsDemo.test(mainClass)) {
       const message = `${mainClass} is not simulated: it needs Kafka Streams`;
-      context.noteMissing?.(message, () => false);
+      context.reportProblem?.({ missing: message, isIn: () => false });
       context.err(message);
       return 1;
     }
@@ -36,7 +36,7 @@ export function runClass(
     const classes = classesOf(context.profile);
     if (!Object.hasOwn(classes, mainClass)) {
       const message = `Error: Could not find or load main class ${mainClass}`;
-      context.noteMissing?.(message, (profile) => Object.hasOwn(classesOf(profile), mainClass));
+      context.reportProblem?.({ missing: message, isIn: (profile) => Object.hasOwn(classesOf(profile), mainClass) });
       context.err(message);
       context.err(`Caused by: java.lang.ClassNotFoundException: ${mainClass}`);
       return 1;
@@ -46,7 +46,7 @@ export function runClass(
     // The tool gets the same context, but only the arguments after the class name.
     if (typeof found !== 'string')
       return (await found)(Object.create(context, { argv: { value: argv } }) as ToolContext);
-    context.noteMissing?.(found, () => false);
+    context.reportProblem?.({ missing: found, isIn: () => false });
     context.err(found);
     return 1;
   };

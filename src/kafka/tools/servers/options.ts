@@ -32,6 +32,7 @@ export const kafkaStartSyntax: ToolSyntax = {
   grammar: (release) => [...startOptions(release), flag('help', '')],
   refine: withFile,
   effect: 'changes',
+  isEndless: true,
 };
 
 export const kafkaStopSyntax: ToolSyntax = {
@@ -46,6 +47,7 @@ export const kafkaStopSyntax: ToolSyntax = {
 export const zooKeeperStartSyntax: ToolSyntax = {
   refine: withFile,
   effect: 'changes',
+  isEndless: true,
 };
 
 export const zooKeeperStopSyntax: ToolSyntax = {

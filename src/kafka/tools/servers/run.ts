@@ -24,7 +24,7 @@ export const kafkaServerStart: Tool<BasicContext & ToolInput> = async (context) 
   const options = startOptions(profile.toolVersion);
   // A daemon's output goes to a file, and the script's exit code does not depend on the daemon.
   const exitWithUsage = (message: string): number => {
-    if (!args.includes('--help')) context.noteUndone?.('InvalidArguments', message);
+    if (!args.includes('--help')) context.reportProblem?.({ kind: 'InvalidArguments', message });
     if (isDaemon && !context.isTerminal) return 0;
     for (const line of usageLines(message, options)) context.err(line.text);
     return isDaemon ? 0 : 1;

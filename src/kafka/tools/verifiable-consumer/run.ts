@@ -53,7 +53,7 @@ function* consume(context: BasicContext & ToolPace, options: VerifiableConsumerO
     const message = 'Error during processing, terminating consumer process: ';
     const logger = 'org.apache.kafka.tools.VerifiableConsumer';
     if (error instanceof ConsumerFailure) {
-      context.noteUndone?.(error.thrown);
+      context.reportProblem?.({ thrown: error.thrown });
       printLog(context, 'ERROR', message, logger, error.thrown);
     } else exitCode = caughtSignal(error);
   }

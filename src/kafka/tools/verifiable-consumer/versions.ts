@@ -69,4 +69,5 @@ export const syntax: ToolSyntax = {
   effect: 'changes',
   targets: ['topic', 'group-id'],
   synonyms: { 'broker-list': 'bootstrap-server', 'consumer.config': 'command-config' },
+  isEndless: true,
 };

@@ -128,7 +128,7 @@ function* produce(context: ToolOutput & ToolCluster & ToolPace, options: Verifia
       if (load && !(yield* waitToSend(load, value.length))) break;
       const onCompletion = (thrown: JavaException | undefined, metadata?: RecordMetadata) => {
         if (thrown) {
-          context.noteUndone?.(thrown);
+          context.reportProblem?.({ thrown });
           return printEvent('producer_send_error', failedFields(topic, key, value, thrown));
         }
         acked++;

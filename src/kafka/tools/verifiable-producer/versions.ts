@@ -47,4 +47,5 @@ export const syntax: ToolSyntax = {
   effect: 'changes',
   targets: ['topic'],
   synonyms: { 'broker-list': 'bootstrap-server', 'producer.config': 'command-config' },
+  isEndless: true,
 };

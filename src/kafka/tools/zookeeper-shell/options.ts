@@ -81,4 +81,5 @@ export const syntax: ToolSyntax = {
   effect: 'changes',
   on: 'znode',
   onCount: 1,
+  isEndless: true,
 };

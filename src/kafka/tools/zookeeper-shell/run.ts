@@ -21,7 +21,7 @@ export const zooKeeperShell: Tool = async (context) => {
   } catch (error) {
     if (!(error instanceof ShellCrash || error instanceof Thrown)) throw error;
     const { exception } = error instanceof Thrown ? error.thrown : error;
-    context.noteUndone?.({ exception, message: error.message });
+    context.reportProblem?.({ thrown: { exception, message: error.message } });
     context.err(`Exception in thread "main" ${exception}: ${error.message}`);
     return 1;
   }

@@ -118,7 +118,7 @@ export class InteractiveShell implements Shell {
   }
 
   fail(line: string): void {
-    this.context.noteUndone?.('CommandFailed', line);
+    this.context.reportProblem?.({ kind: 'CommandFailed', message: line, needsNoHint: true });
     this.err(line);
   }
 
@@ -261,7 +261,7 @@ export class InteractiveShell implements Shell {
     }
     if (name === 'connect') this.reconnect(argument ?? this.server);
     if (this.isClosed && !this.hasPendingAuthError) {
-      this.context.noteUndone?.('CommandFailed', 'Not connected');
+      this.context.reportProblem?.({ kind: 'CommandFailed', message: 'Not connected', needsNoHint: true });
       this.out('Not connected');
       return;
     }

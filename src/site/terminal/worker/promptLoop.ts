@@ -1,5 +1,5 @@
 import { translatorFor } from '../../../base/text/language';
-import { cliContext, runAsProgram } from '../../../entry/commands';
+import { runAsProgram, serviceContext } from '../../../entry/commands';
 import { inStoryVariable } from '../../../features/common/command/hints/freePlay';
 import { phraseInLesson } from '../../../features/common/command/hints/labAdvice';
 import { shellClocks } from '../../../features/common/command/scripts/shellClock';
@@ -106,7 +106,7 @@ export class PromptLoop {
     await this.followActivity(streams);
     this.followLanguage();
     this.sendPlace();
-    const context = await cliContext([], streams, []);
+    const context = await serviceContext(streams, []);
     const history = new CommandHistory();
     const complete = async (typed: string) => {
       const { helpOfAllCommands } = await import('../../../cli/cli');
@@ -130,7 +130,7 @@ export class PromptLoop {
     const isDone = await this.inProcess(async (streams) => {
       // The guide may have begun or left a lab while the prompt waited.
       await this.followActivity(streams);
-      this.coach.beforeLine(await cliContext([], streams, []));
+      this.coach.beforeLine(await serviceContext(streams, []));
       const timer = setTimeout(() => link.send({ type: 'commandWaits' }), longCommandMs);
       if (isStoryLine(line)) session.exportVariable(inStoryVariable, '1');
       await session.run(line, streams).finally(() => {
@@ -144,7 +144,7 @@ export class PromptLoop {
     this.sendPlace();
     link.forgetInterrupt();
     await this.inProcess(async (streams) =>
-      this.coach.afterLine(await cliContext([], streams, []), line, session.exitCode),
+      this.coach.afterLine(await serviceContext(streams, []), line, session.exitCode),
     );
     link.send({ type: 'commandEnd', end: { line, exitCode: session.exitCode } });
     if (session.hasExited) link.send({ type: 'exit' });

@@ -46,7 +46,7 @@ export function terminalFolder() {
       sleep,
     };
     const terminal = isTerminal && { isTerminal: (stream) => stream === 2 || (stream === 1 && showsOutput) };
-    const exitCode = await runWithState(state, () =>
+    const { exitCode } = await runWithState(state, () =>
       runCommand(name, argv, { ...streams, language, shownColumns, ...terminal }),
     );
     streams.output.flush();

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { cliContext } from '../../../../src/entry/commands';
+import { serviceContext } from '../../../../src/entry/commands';
 import { shellTools } from '../../../../src/features/waysIn/shell/toolCall';
 import { portableShell } from '../../../../src/host/portableShell';
 import { innerCommandState, runWithState } from '../../../../src/host/process/commandState';
@@ -65,7 +65,7 @@ test('the shell without bash, which Windows has, does not look for the real dock
     ownsProcess: false,
   });
   await runWithState(state, async () =>
-    portableShell({ programs }).runScript(script, shellTools(await cliContext([], streams, []))),
+    portableShell({ programs }).runScript(script, shellTools(await serviceContext(streams, []))),
   );
   expect(searched).toEqual(['docker']);
 });

@@ -27,7 +27,7 @@ async function run(line: string, { from = 'here', input = '' } = {}) {
     ...innerCommandState({ folder, environment, ownsProcess: false }),
     sleep: async (ms: number) => (ms > 0 ? 130 : undefined),
   };
-  const exitCode = await runWithState(state, () =>
+  const { exitCode } = await runWithState(state, () =>
     runCommand(name, argv, { ...streams, language: 'en', isTerminal: (stream) => stream === 2 }),
   );
   streams.output.flush();

@@ -1,7 +1,7 @@
 import { toText } from '../../../../base/bytes';
 import { parseProperties } from '../../../../base/jvm/properties';
 import type { Message } from '../../../../base/text/phrase';
-import { currentCommand } from '../../../../host/process/commandState';
+import { commandListener } from '../../../../host/process/commandState';
 import { CliRefusal } from '../context';
 import { utf8Mark, utf16Mark, utf16Problem } from '../hints/byteOrderHint';
 
@@ -14,7 +14,7 @@ import { utf8Mark, utf16Mark, utf16Problem } from '../hints/byteOrderHint';
 export function propertiesIn(
   bytes: Uint8Array,
   path: string,
-  warn: ((warning: Message) => void) | undefined = currentCommand().warn,
+  warn: ((warning: Message) => void) | undefined = commandListener()?.warn,
 ): ReadonlyMap<string, string> {
   const text = toText(bytes, 'latin1');
   if (utf16Mark.test(text)) throw new CliRefusal(utf16Problem(path));

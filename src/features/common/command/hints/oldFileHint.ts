@@ -1,15 +1,12 @@
-import { currentCommand } from '../../../../host/process/commandState';
 import type { Streams } from '../../../../host/terminal/streams';
 import { terminalTranslator } from '../language';
 import { printHintLine } from './hint';
 
 /** Says on a terminal that a migration has removed something, and where the old file is. */
-export function reportOldFile(streams: Streams): void {
-  const command = currentCommand();
+export function reportOldFile(streams: Streams, path: string): void {
   const text = terminalTranslator(streams)([
     'converting this cluster hid values that may be passwords. A snapshot keeps the old file with them: {0}',
-    command.keptOldFile!,
+    path,
   ]);
-  command.keptOldFile = undefined;
   printHintLine(streams, text);
 }

@@ -6,12 +6,12 @@ import type { Streams } from '../../../../host/terminal/streams';
 import { scriptClockIfReadable } from './shellClock';
 
 /** Runs a command of a script in a real shell: after the earlier jobs, and before the jobs that it wakes. */
-export async function runInTurn(
+export async function runInTurn<T>(
   script: BashScript,
   [first, program]: readonly string[],
   { output, language }: Streams,
-  run: () => Promise<number>,
-): Promise<number> {
+  run: () => Promise<T>,
+): Promise<T> {
   const command = currentCommand();
   const isClockProgram = first === scriptClockCommand;
   if (command.isInTurn || (isClockProgram && program !== 'sleep')) return run();
@@ -29,7 +29,7 @@ export async function runInTurn(
   };
   if (!isClockProgram && scriptClockIfReadable(output)) await letJobsWork('starting');
   command.isInTurn = true;
-  const exitCode = await run().finally(() => (command.isInTurn = false));
+  const result = await run().finally(() => (command.isInTurn = false));
   await letJobsWork('ending');
-  return exitCode;
+  return result;
 }

@@ -1,10 +1,12 @@
+import type { JavaException } from '../../../../base/jvm/exception';
 import { shortened } from '../../../../base/text/columns';
-import type { Streams } from '../../../../host/terminal/streams';
+import { isSignalExitCode } from '../../../../host/process/exitCodes';
 import type { StartedClient } from '../../../../kafka/clients/environment';
 import type { ParseOutcome } from '../../../../kafka/parsing/parseOutcome';
 import type { FailedActionEntry } from '../../../../sim/model/failedActions';
 import { isBroker, isDownWithSession } from '../../../../sim/model/liveness';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
+import type { CommandStreams } from '../context';
 import { printHintLine } from '../hints/hint';
 import { RequestTrace } from './requestTrace';
 import { ScreenTail } from './screenTail';
@@ -19,6 +21,8 @@ export interface ToolRun extends ToolUse {
   readonly hasEnded: boolean;
   /** The tool has printed an error or got no connection. Its exit code may still be 0. */
   readonly hasFailed: boolean;
+  /** See `CommandResult`. */
+  readonly exception: JavaException | undefined;
   /** The tool's first lines since the last search for a hint. */
   readonly lines: readonly string[];
   /** The tool has failed, has logged a problem, or waits without a result. */
@@ -50,20 +54,12 @@ export interface NoteSearches {
   readonly repetition: (error: string) => Promise<string>;
 }
 
-/** Kafka's message if a tool has refused its arguments. */
-export function refusalOf(parsed: ParseOutcome<unknown>): string | undefined {
-  if (parsed.kind === 'ok') return undefined;
-  return parsed.kind === 'usage' ? parsed.refusal : (parsed.message ?? parsed.exception);
-}
-
 /** Three rows of a small screen. */
 const maxErrorLength = 200;
 
 export const shortError = (error: string): string => shortened(error.trim().split('\n')[0]!, maxErrorLength);
 
 const maxLines = 30;
-/** An exit code above this one means that a signal ended the tool. */
-const signalBase = 128;
 
 /**
  * Follows a tool whose standard error is a terminal, and prints one hint when the tool waits or ends. It searches for a
@@ -75,7 +71,6 @@ export class ToolWatcher {
   readonly trace = new RequestTrace();
   private lines: string[] = [];
   private hasLoggedProblem = false;
-  private hasReadRecords = false;
   private hasWaited = false;
   private unreadFile: string | undefined;
   private lastFailure: FailedActionEntry | undefined;
@@ -86,7 +81,6 @@ export class ToolWatcher {
   private readonly screen = new ScreenTail();
   private parsed: ToolRun['parsed'];
   private readonly files = new Map<string, string>();
-  protected lastError: string | undefined;
   protected exitCode: number | undefined;
   private readonly clients: ToolUse['clients'][number][] = [];
   private firstOffset = 0;
@@ -94,7 +88,7 @@ export class ToolWatcher {
 
   constructor(
     private readonly words: ToolRun['words'],
-    private readonly streams: Streams,
+    private readonly streams: CommandStreams,
     private readonly searches: NoteSearches,
   ) {}
 
@@ -111,12 +105,6 @@ export class ToolWatcher {
 
   readonly noteParsed = (parsed: ParseOutcome<unknown>): void => {
     this.parsed = parsed;
-    this.lastError = refusalOf(parsed);
-  };
-
-  readonly noteError = (message: string): void => {
-    // A tool may log the exception of its parser again, with less information.
-    if (this.parsed?.kind !== 'error') this.lastError = message;
   };
 
   noteLine(stream: 1 | 2, line: string): void {
@@ -127,7 +115,6 @@ export class ToolWatcher {
   }
 
   noteRecord(): void {
-    this.hasReadRecords = true;
     if (this.printedHint !== undefined || this.lastError !== undefined) this.screen.add('');
   }
 
@@ -187,9 +174,17 @@ export class ToolWatcher {
     return { ...this.runSoFar(/* isStuck */ true), hasFailed: true };
   }
 
+  protected get lastError(): string | undefined {
+    return this.streams.notes.printedError;
+  }
+
+  private get hasReadRecords(): boolean {
+    return this.streams.notes.recordCount > 0;
+  }
+
   protected get hasFailed(): boolean {
     const { exitCode = 0, lastError, trace } = this;
-    return (exitCode !== 0 && exitCode < signalBase) || lastError !== undefined || trace.isUnconnected;
+    return (exitCode !== 0 && !isSignalExitCode(exitCode)) || lastError !== undefined || trace.isUnconnected;
   }
 
   private get isFirstWaitForRecords(): boolean {
@@ -205,6 +200,7 @@ export class ToolWatcher {
       trace: this.trace,
       hasEnded: this.exitCode !== undefined,
       hasFailed: this.hasFailed,
+      exception: this.streams.notes.exception,
       clients: this.clients,
       firstOffset: this.firstOffset,
       isStuck,

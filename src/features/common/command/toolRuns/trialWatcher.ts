@@ -1,5 +1,5 @@
-import type { Streams } from '../../../../host/terminal/streams';
 import type { Exchange } from '../../../../sim/broker/commandNetwork';
+import type { CommandStreams } from '../context';
 import { RequestTrace } from './requestTrace';
 import { type NoteSearches, type ToolRun, ToolWatcher } from './toolWatcher';
 
@@ -33,7 +33,7 @@ export class TrialWatcher extends ToolWatcher {
 
   constructor(
     words: ToolRun['words'],
-    streams: Streams,
+    streams: CommandStreams,
     private readonly isClient: boolean,
   ) {
     super(words, streams, noSearches);
@@ -51,12 +51,16 @@ export class TrialWatcher extends ToolWatcher {
 
   /** Kafka's error, if the tool has failed. */
   errorAfter(exitCode: number): string | undefined {
-    if (this.lastError === idleConsumerError) this.lastError = undefined;
     this.exitCode = exitCode;
     if (this.hasFailed) return this.lastError ?? this.lastProblem ?? this.lastLine;
     // A producer may still retry, or print its errors only as JSON.
     const writeErrors = this.clientRequests.flatMap(errorCodesOfWrite);
     return writeErrors.includes('NONE') ? undefined : writeErrors.at(-1);
+  }
+
+  protected override get lastError(): string | undefined {
+    const error = super.lastError;
+    return error === idleConsumerError && this.exitCode !== undefined ? undefined : error;
   }
 
   /** @throws TrialOver */

@@ -1,4 +1,5 @@
 import { toText } from '../../../../base/bytes';
+import { exitedWith } from '../../../../base/text/commandResult';
 import type { Message } from '../../../../base/text/phrase';
 import { fixedCommand } from '../../../../base/text/phrase';
 import { type CallReader, optionValue } from '../../../../base/typedCall';
@@ -84,11 +85,10 @@ async function attempt(
   };
   const from = currentCommand().environment.KAFKA_LAB_FROM;
   const { timeLimit } = currentCommand();
-  let exitCode = 0;
+  let result = exitedWith(words, 0);
   const isMade = await RunningDrill.makeMove(context, async ({ play }) => {
     const { position } = play;
-    if (kindOf(words, play.readCall) !== 'wait')
-      exitCode = await play.run(words, ownStreams, readFile, from, timeLimit);
+    if (kindOf(words, play.readCall) !== 'wait') result = await play.run(words, ownStreams, readFile, from, timeLimit);
     if (hasAskedForInput && !input) return undefined;
     return {
       words,
@@ -96,12 +96,12 @@ async function attempt(
       ...(Object.keys(files).length > 0 && { files }),
       ...(from && { from }),
       ...(timeLimit && { deadline: timeLimit.deadline }),
-      wasRefused: exitCode !== 0 && play.position === position,
+      wasRefused: result.exitCode !== 0 && play.position === position,
     };
   });
   if (!isMade) return 'needs input';
   held.release();
-  return exitCode;
+  return context.streams.notes.adopt(result);
 }
 
 function howToEndInput(): Message {

@@ -1,6 +1,7 @@
 import { toBytes } from '../../../../base/bytes';
 import type { TimeLimit } from '../../../../base/deadline';
 import { releaseHad, releaseOf } from '../../../../base/oldEffects';
+import type { CommandResult } from '../../../../base/text/commandResult';
 import type { Message, Phrase } from '../../../../base/text/phrase';
 import type { CallReader } from '../../../../base/typedCall';
 import { readFileFromDisk } from '../../../../host/files/wholeText';
@@ -114,7 +115,7 @@ export class Play {
     readFile = readFileFromDisk,
     from = '',
     timeLimit?: TimeLimit,
-  ): Promise<number> {
+  ): Promise<CommandResult> {
     const { folder, environment: inherited, ownsProcess } = currentCommand();
     const environment = { ...inherited, KAFKA_LAB_HOME: this.folder, KAFKA_LAB_FROM: from };
     const state: CommandState = {
@@ -144,7 +145,13 @@ export class Play {
     const release = this.read(releaseOf);
     const removesEmptyServers = releaseHad(release, 'drillRemovesEmptyServers') && !move.keepsEmptyServers;
     const words = wordsWithEffectOf(release, removesEmptyServers ? withoutEmptyServers(move.words) : move.words);
-    const exitCode = await this.run(words, streams, readFile, move.from, move.deadline && { deadline: move.deadline });
+    const { exitCode } = await this.run(
+      words,
+      streams,
+      readFile,
+      move.from,
+      move.deadline && { deadline: move.deadline },
+    );
     return { exitCode, output };
   }
 

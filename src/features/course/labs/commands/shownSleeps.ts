@@ -1,6 +1,6 @@
 import { shellLine } from '../../../../base/text/shell';
+import { bashScriptAround } from '../../../../host/process/commandState';
 import { isAtPrompt } from '../../../common/command/hints/shellOffer';
-import { bashScriptAround } from '../../../common/command/scripts/bashScript';
 import type { Lab } from '../format/lab';
 
 /** A call of `sleep` with one duration, at the start of a command. */

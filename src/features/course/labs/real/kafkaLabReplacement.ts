@@ -1,5 +1,6 @@
 import type { CallReader } from '../../../../base/typedCall';
-import type { ToolCall, ToolResult } from '../../../../host/interfaces/shell';
+import type { ProgramResult } from '../../../../host/interfaces/processes';
+import type { ToolCall } from '../../../../host/interfaces/shell';
 import type { FaultCommand } from '../../../../sim/model/actions';
 import { parseDuration } from '../../../../sim/model/time';
 import { type Check, evaluateOnRealCluster } from '../../../common/checks/check';
@@ -103,7 +104,7 @@ export class KafkaLabReplacement {
   ) {}
 
   /** Handles one call of `kafka-lab` from the lab's shell. It prints nothing. */
-  readonly answer = async ({ argv }: ToolCall): Promise<ToolResult> => {
+  readonly answer = async ({ argv }: ToolCall): Promise<ProgramResult> => {
     for (const [, ...plain] of plainCallsOf(['kafka-lab', ...argv], this.readCall))
       if (this.error === undefined) await this.run(plain);
     return { texts: [], exitCode: this.error === undefined ? 0 : 1 };

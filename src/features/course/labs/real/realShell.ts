@@ -2,9 +2,10 @@ import { withoutScriptEnding } from '../../../../base/text/commandNames';
 import { Box } from '../../../../host/box/box';
 import { inScratchFolder } from '../../../../host/files/scratchFolder';
 import { currentHost } from '../../../../host/host';
-import type { LabShell, ToolCall, ToolResult } from '../../../../host/interfaces/shell';
+import type { ProgramResult } from '../../../../host/interfaces/processes';
+import type { LabShell, ToolCall } from '../../../../host/interfaces/shell';
 import { join } from '../../../../host/paths';
-import { currentCommand } from '../../../../host/process/commandState';
+import { changedState, currentCommand } from '../../../../host/process/commandState';
 import { type CommandRunner, withLineEnd } from '../running/runBlocks';
 import { readsInput } from '../running/sandbox';
 import { withRefusal } from '../running/shellRefusal';
@@ -13,7 +14,7 @@ import { type KafkaHome, officialScripts, writeToolWrappers } from './kafkaHome'
 // A lab on a real cluster uses the same shell as other labs, but Kafka's real tools. `kafka-lab` is a command of the
 // shell there, which stops and starts real brokers, and waits in real time.
 
-type Answer = (call: ToolCall) => Promise<ToolResult>;
+type Answer = (call: ToolCall) => Promise<ProgramResult>;
 
 /** The timeout is long, because a command may wait for the user or for the controller's next leader balance check. */
 const commandTimeoutMs = 1_800_000;
@@ -66,7 +67,7 @@ function startInBox(folder: string, home: KafkaHome, answer: Answer): LabShell {
   const { processes, programs } = currentHost();
   const user = currentCommand();
   const box = new Box(folder);
-  const toolState = { ...user, environment: { ...user.environment, TZ: 'UTC', LC_ALL: 'C.UTF-8' } };
+  const toolState = changedState(user, { environment: { ...user.environment, TZ: 'UTC', LC_ALL: 'C.UTF-8' } });
   const runRealTool: Answer = (call) =>
     processes.runWithState(toolState, () =>
       call.name === 'kafka-lab'

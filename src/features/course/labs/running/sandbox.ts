@@ -21,6 +21,7 @@ import { closeSessions, closeSessionsOf } from '../../../../storage/sessions/ope
 import { KeptFile } from '../../../../storage/store/keptFile';
 import { shellClocks } from '../../../common/command/scripts/shellClock';
 import { shellServers } from '../../../common/command/scripts/shellServers';
+import { problemInLab } from '../../../common/command/toolRuns/labRun';
 import { parseDirectCall } from './directCall';
 import { createLabCluster, type LabClusterPlan } from './labCluster';
 import { withLineEnd } from './runBlocks';
@@ -119,12 +120,8 @@ export class Sandbox {
   }
 
   private readonly runCall = async (call: ToolCall): Promise<ToolResult> => {
-    const result = await this.host.runCall({
-      ...call,
-      noteProblem: (problem) => {
-        this.lastProblem = problem;
-      },
-    });
+    const result = await this.host.runCall(call);
+    this.lastProblem = problemInLab(result);
     if (result.exitCode !== 0 && call.name === 'kafka-lab' && call.argv[0] === 'assert') {
       const typed = await this.host.readCall([call.name, ...call.argv]);
       if (!typed?.options.some(({ name }) => name === 'condition')) this.failedAsserts++;

@@ -1,6 +1,7 @@
 import type { Phrase } from '../../../../base/text/phrase';
 import type { CallReader } from '../../../../base/typedCall';
-import { readNothing, type StepRun } from '../../../../storage/files/stepRuns';
+import type { StepRun } from '../../../../storage/files/stepRuns';
+import { readNothing } from '../../../common/command/toolRuns/labRun';
 import type { Hint } from '../format/lab';
 import { shapeOf } from './callShape';
 import type { Match } from './matchRuns';

@@ -1,6 +1,6 @@
 import type { ProfileId } from '../../../../base/profiles/profile';
-import { readNothing } from '../../../../storage/files/stepRuns';
 import { CliRefusal } from '../../../common/command/context';
+import { readNothing } from '../../../common/command/toolRuns/labRun';
 import type { Sandbox } from '../../labs/running/sandbox';
 import type { Exercise } from '../format/exercise';
 import { type Start, startOf } from '../verdict/verdict';

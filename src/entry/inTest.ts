@@ -1,0 +1,42 @@
+import {
+  type CommandResult,
+  type ResultNotes,
+  resultFileVariable,
+  resultLanguageVariable,
+  type TestRequest,
+} from '../base/text/commandResult';
+import { unlessFailed } from '../base/unlessFailed';
+import { currentClusterProblem } from '../features/waysIn/scripts/clusterProblem';
+import { fileSystem } from '../host/host';
+import type { Environment } from '../host/interfaces/processes';
+import { clusterKindCommand } from '../host/process/dockerNames';
+import { scriptClockCommand } from '../host/process/scriptClock';
+import { serverProcessCommand } from '../host/process/serverProcess';
+import type { Output } from '../host/terminal/output';
+
+/** What a test in a real bash asks of this command. The test is another process, so it gets the result in a file. */
+export function testInBash(words: readonly string[], environment: Environment): TestRequest | undefined {
+  const { [resultFileVariable]: path, [resultLanguageVariable]: language } = environment;
+  if (!path || isPartOfShell(words)) return undefined;
+  return {
+    // A job may outlive its test, whose folder is then gone.
+    passOn: (result) =>
+      unlessFailed(() => fileSystem().write(path, `${JSON.stringify(result)}\n`, { ifExists: 'append' })),
+    language,
+    wantsHint: () => true,
+  };
+}
+
+/** These commands run the script, or stand for its `sleep`, `date` and `timeout`. */
+function isPartOfShell([name, first = '']: readonly string[]): boolean {
+  const isHelper = name === 'kafka-lab' && ['shell', scriptClockCommand, serverProcessCommand].includes(first);
+  return isHelper || name === clusterKindCommand;
+}
+
+/** Adds what only a test asks for to the result of its command, and passes the result on. */
+export function resultInTest(notes: ResultNotes, exitCode: number, output: Output): CommandResult {
+  const clusterProblem = notes.needsHint ? currentClusterProblem(output) : undefined;
+  const result = { ...notes.resultWith(exitCode), clusterProblem };
+  notes.test?.passOn?.(result);
+  return result;
+}
