@@ -24,6 +24,7 @@ import { commonEndOffset } from '../rules/lineage';
 export function joinIsrs(turn: Turn, brokerId: number, only?: readonly Partition[]): void {
   const writeIsr = turn.controller.partitions.isrWriter(turn);
   const connectedBrokers = heardBrokerIds(turn);
+  const reasons = [{ kind: 'caught-up', brokers: [brokerId] }] as const;
   for (const pageOfPartitions of only ? [only] : turn.partitionsOnBroker(brokerId, 'out-of-sync')) {
     for (const partition of pageOfPartitions) {
       if (partition.leader === noLeader || partition.leader === brokerId || !connectedBrokers.has(partition.leader))
@@ -31,7 +32,7 @@ export function joinIsrs(turn: Turn, brokerId: number, only?: readonly Partition
       const isInFailedDir = turn.isOffline(partition, brokerId);
       if (isInFailedDir) continue;
       if (!knowsEpoch(turn, partition, partition.leader) || !isCaughtUp(turn, partition, brokerId)) continue;
-      writeIsr(partition, isrInLeaderSetOrder([...partition.isr, brokerId], turn.profile.isrOrder));
+      writeIsr(partition, isrInLeaderSetOrder([...partition.isr, brokerId], turn.profile.isrOrder), reasons);
     }
   }
 }
@@ -56,7 +57,9 @@ function shrinkIsrs(turn: Turn, brokerId: number, partitions: readonly Partition
   // A follower can lag in one partition for two reasons.
   for (const [name, partition] of new Map(partitions.map((each) => [partitionText(each), each]))) {
     const isr = partition.isr.filter((id) => id === partition.leader || (id !== brokerId && !isOverdue(id, name)));
-    writeIsr(partition, isrInLeaderSetOrder(isr, turn.profile.isrOrder));
+    const brokers = partition.isr.filter((id) => !isr.includes(id));
+    const config = { name: 'replica.lag.time.max.ms', value: String(allowedLagMs(turn, partition.leader)) };
+    writeIsr(partition, isrInLeaderSetOrder(isr, turn.profile.isrOrder), [{ kind: 'lagged', brokers, config }]);
   }
 }
 

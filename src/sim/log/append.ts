@@ -5,7 +5,7 @@ import { type Failure, failure, isFailure } from '../../base/protocol/errors';
 import type { Acks } from '../../base/protocol/fields';
 import { batchSize } from '../../base/protocol/recordBatch';
 import { asTimestamp, datedMs, type Timestamp } from '../../base/protocol/timestamp';
-import type { Partition } from '../model/cluster';
+import { noLeader, type Partition } from '../model/cluster';
 import { brokerSetting } from '../model/effectiveConfig';
 import { topicConfigsKnownTo } from '../model/knownConfigs';
 import { emptyLog, type ReplicaLog, type StoredBatch } from '../model/log';
@@ -13,6 +13,7 @@ import { LogConfig } from '../model/logConfig';
 import type { AppendNotes } from '../model/records';
 import type { ClusterView, Turn } from '../model/turn';
 import { extendLineage } from '../rules/lineage';
+import { truncationReason } from '../rules/truncation';
 import { refusalBeforeAppend } from '../rules/writes';
 import { storeAcknowledgement, type WritePosition, writeStatus } from './confirmation';
 import { stayOneBatchBehind } from './fastLoads';
@@ -83,7 +84,7 @@ export function appendBatch(
   if (outrunsFollowers) stayOneBatchBehind(turn, partition);
   const stored = duplicate ?? append(turn, partition, acks, content, isAcknowledgedNow);
   // Followers also fetch after a duplicate, which can raise the high watermark.
-  if (!outrunsFollowers) replicate(turn, partition);
+  if (!outrunsFollowers) replicate(turn, partition, duplicate ? {} : { writtenFrom: stored.baseOffset });
   const { leaderEpoch, baseOffset, lastOffset } = stored;
   const { topicId, partition: partitionId, leader } = partition;
   const position = { topicId, partition: partitionId, leader, leaderEpoch, baseOffset, endOffset: lastOffset + 1 };
@@ -118,7 +119,10 @@ export function appendAndTruncate(turn: Turn, former: FormerLeader, batch: Produ
   if (!sameLog(oldLog, presentLog)) turn.emit({ ...change, logs: [oldLog] });
   const { baseOffset, lastOffset } = append(turn, partition, /* acks */ 1, content, /* acknowledged */ true);
   const truncation = { broker, fromOffset: baseOffset, endOffset: lastOffset + 1 };
-  turn.emit({ ...change, logs: [presentLog], truncations: [truncation] });
+  const logs = turn.replicaLogs(partition);
+  const { leader } = turn.partitionById(topicId, partitionId)!;
+  const reasons = [truncationReason(logs.get(leader) ?? emptyLog(leader), logs.get(broker)!, baseOffset, () => broker)];
+  turn.emit({ ...change, logs: [presentLog], truncations: [truncation], ...(leader !== noLeader && { reasons }) });
   return baseOffset;
 }
 

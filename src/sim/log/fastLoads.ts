@@ -34,5 +34,6 @@ export function fetchNewestWrites(turn: Turn, leader?: number): void {
 
 function fetchWrite(turn: Turn, write: UnfetchedWrite): void {
   const partition = turn.partitionById(write.topicId, write.partition);
-  if (partition?.leader === write.leader) replicate(turn, partition);
+  // A few milliseconds are no wait that needs a reason, and one for each batch would fill the history.
+  if (partition?.leader === write.leader) replicate(turn, partition, { writtenFrom: 0 });
 }

@@ -1,8 +1,9 @@
 import type { Partition } from '../model/cluster';
 import { emptyLog, originalBytes, type ReplicaLog } from '../model/log';
+import type { Reason, WatermarkReason } from '../model/reasons';
 import type { RecordOf } from '../model/records';
 import type { Turn } from '../model/turn';
-import { truncationBetween } from '../rules/truncation';
+import { truncationBetween, truncationReason } from '../rules/truncation';
 
 /** Why records were removed from a log: by retention or DeleteRecords (`deletion`), or by the log cleaner. */
 export type LogChangeReason = Pick<RecordOf<'ReplicaLogsRecord'>, 'deletion' | 'compaction'>;
@@ -14,12 +15,19 @@ export function writeLogs(
   before: ReadonlyMap<number, ReplicaLog>,
   after: ReadonlyMap<number, ReplicaLog>,
   reason: LogChangeReason = {},
+  watermarkReason?: WatermarkReason,
 ): void {
   const changed = [...after.values()].filter((log) => !sameLog(log, before.get(log.broker) ?? emptyLog(log.broker)));
   if (changed.length === 0) return;
   const truncations = changed
     .map((log) => truncationBetween(before.get(log.broker) ?? emptyLog(log.broker), log))
     .filter((truncation) => truncation !== undefined);
+  const reasons: Reason[] = truncations.map(({ broker, fromOffset }) => {
+    const leader = after.get(partition.leader) ?? before.get(partition.leader) ?? emptyLog(partition.leader);
+    const writerOf = (epoch: number, offset: number) => turn.appendingLeader(partition, epoch, offset);
+    return truncationReason(leader, before.get(broker)!, fromOffset, writerOf);
+  });
+  if (watermarkReason) reasons.push(watermarkReason);
   turn.emit({
     type: 'ReplicaLogsRecord',
     topicId: partition.topicId,
@@ -27,6 +35,7 @@ export function writeLogs(
     logs: changed,
     ...(truncations.length > 0 && { truncations }),
     ...reason,
+    ...(reasons.length > 0 && { reasons }),
   });
 }
 

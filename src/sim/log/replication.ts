@@ -8,6 +8,7 @@ import { isConsideredAlive, isSameIncarnation } from '../model/liveness';
 import { emptyLog, type ReplicaLog } from '../model/log';
 import { isIsrTooSmall } from '../model/partitionHealth';
 import { planFetchNow } from '../model/quotaUsage';
+import type { WatermarkReason } from '../model/reasons';
 import { isInternalTopic } from '../model/topicNames';
 import type { ClusterView, Turn } from '../model/turn';
 import { reachesBroker } from '../model/wrongAddresses';
@@ -16,6 +17,7 @@ import {
   isHighWatermarkHeld,
   nextHighWatermark,
   unknownOffset,
+  watermarkReason,
 } from '../rules/highWatermark';
 import { mayJoinIsr } from '../rules/isr';
 import { followLogStart, truncateAndFetch, truncateOnly } from '../rules/truncation';
@@ -136,7 +138,31 @@ export function recordFetch(turn: Turn, partition: Partition, follower: ReplicaL
   const logs = new Map(before).set(follower.broker, follower);
   const awaited = awaitedReplicas(turn, partition);
   if (awaited) logs.set(leader.broker, { ...leader, highWatermark: nextHighWatermark(leader, awaited, logs) });
-  writeLogs(turn, partition, before, logs);
+  writeLogs(turn, partition, before, logs, {}, awaited && endOfWait(turn, partition, before, logs, awaited, {}));
+}
+
+/** Why the high watermark has moved between two states of the logs, if records had to wait for that. */
+function endOfWait(
+  view: ClusterView,
+  partition: Partition,
+  before: ReadonlyMap<number, ReplicaLog>,
+  after: ReadonlyMap<number, ReplicaLog>,
+  isr: readonly number[],
+  { isrBefore = isr, writtenFrom }: FetchOccasion,
+): WatermarkReason | undefined {
+  const leader = before.get(partition.leader);
+  const waitingEnd = writtenFrom ?? leader?.endOffset ?? 0;
+  if (!leader || waitingEnd <= leader.highWatermark) return undefined;
+  const { strictMinIsr, raisesHighWatermarkOnShrink } = view.profile;
+  const needsWrite = writtenFrom !== undefined && !raisesHighWatermarkOnShrink;
+  return watermarkReason(after.get(partition.leader)!.highWatermark, isr, {
+    leader,
+    logs: before,
+    waitingEnd,
+    isrBefore,
+    minIsr: strictMinIsr ? effectiveMinIsr(view, partition) : 0,
+    leftEarlier: needsWrite ? partition.replicas.filter((id) => !isr.includes(id)) : [],
+  });
 }
 
 /** Whether a follower reaches its leader and has enough of its log to join the ISR. */
@@ -163,18 +189,27 @@ export function isCaughtUp(view: ClusterView, partition: Partition, brokerId: nu
   });
 }
 
+/** What has just happened to a partition whose followers fetch. */
+export interface FetchOccasion {
+  /** A follower whose delay (a quota, or the first fetch from a new leader) is over now. */
+  readonly dueFollowerId?: number;
+  /** The ISR has changed, and was this one before. */
+  readonly isrBefore?: readonly number[];
+  /** The leader has written the records from this offset on, so these have not waited. */
+  readonly writtenFrom?: number;
+}
+
 /**
  * Lets the followers of a partition fetch until they have the whole log, and raises the high watermark. Emits one
  * record with the changed logs. A follower fetches later if a quota or a slow link delays it, if its first fetch
  * from a new leader is not due yet, or if replication is stepwise.
- * @param dueFollowerId a follower whose delay (a quota, or the first fetch from a new leader) is over now
  */
-export function replicate(turn: Turn, partition: Partition, dueFollowerId?: number): void {
+export function replicate(turn: Turn, partition: Partition, occasion: FetchOccasion = {}): void {
   if (!hasActiveLeader(turn, partition)) return;
   const before = turn.replicaLogs(partition);
   if (before.size === 0) return;
   const leaderLog = before.get(partition.leader) ?? emptyLog(partition.leader);
-  replicateFrom(turn, partition, before, leaderLog, /* reason */ {}, dueFollowerId);
+  replicateFrom(turn, partition, before, leaderLog, /* reason */ {}, occasion);
 }
 
 /**
@@ -188,8 +223,9 @@ export function replicateFrom(
   before: ReadonlyMap<number, ReplicaLog>,
   newLeaderLog: ReplicaLog,
   reason: LogChangeReason = {},
-  dueFollowerId?: number,
+  occasion: FetchOccasion = {},
 ): void {
+  const { dueFollowerId } = occasion;
   const logs = new Map(before);
   // Only the copying takes time. A follower truncates with its first fetch.
   for (const [id, log] of before)
@@ -232,7 +268,14 @@ export function replicateFrom(
     leader = { ...leader, highWatermark };
   }
   logs.set(partition.leader, leader);
-  writeLogs(turn, partition, before, logs, reason);
+  writeLogs(
+    turn,
+    partition,
+    before,
+    logs,
+    reason,
+    awaited && endOfWait(turn, partition, before, logs, awaited, occasion),
+  );
 }
 
 /** The result of `truncateAndFetch` in the release whose rules the cluster follows. */

@@ -57,7 +57,8 @@ export function fetchThrottled(turn: Turn, follower: number, { hasJustFetched = 
 
   if (waiting.size === 0) turn.emit({ type: 'ThrottledFetchRecord', brokerId: follower, sinceMs: null });
   if (!hasJustFetched)
-    for (const partition of partitions) if (!waiting.has(partition)) replicate(turn, partition, follower);
+    for (const partition of partitions)
+      if (!waiting.has(partition)) replicate(turn, partition, { dueFollowerId: follower });
   const running = results.flatMap((each) => each.running ?? []);
   if (!running.some(({ quotas }) => isAtFullSpeed(quotas))) endCopying(turn, follower);
   planNextFetches(turn, afterFetchOf(turn, usage, follower, running));

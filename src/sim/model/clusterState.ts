@@ -99,6 +99,8 @@ export interface ClusterState extends LogView {
   delays(): readonly Delay[];
   /** The cluster time (ms) at which the leader of an epoch wrote the record at an offset. */
   appendTimeMs(partition: PartitionKey, leaderEpoch: number, offset: number): number | undefined;
+  /** The broker that wrote the record at an offset, as the leader of an epoch. */
+  appendingLeader(partition: PartitionKey, leaderEpoch: number, offset: number): number | undefined;
   /** Sorted by partition number. */
   partitions(topic: Topic): readonly Partition[];
   partitionCount(topic: Topic): number;

@@ -1,4 +1,5 @@
 import type { Translator } from '../../base/text/phrase';
+import type { Reason } from './reasons';
 import type { RecordCause } from './records';
 
 export type EventKind =
@@ -35,6 +36,8 @@ export interface ClusterEvent {
   readonly what: string;
   /** The partition's ISR after the event, if the event reports it. */
   readonly isr?: readonly number[] | undefined;
+  /** Why the rules have decided this change. */
+  readonly reasons?: readonly Reason[] | undefined;
 }
 
 /**

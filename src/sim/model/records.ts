@@ -8,6 +8,7 @@ import { type FaultKind, type FaultOf, type StoredFault, toStoredFault } from '.
 import type { ForwardedRequest } from './forwardedRequest';
 import type { GroupMetadata } from './groups';
 import type { Compaction, Deletion, ReplicaLog, Truncation } from './log';
+import type { WithReasons } from './reasons';
 import type { CopyProgress } from './replicaDirs';
 import type { Bootstrap, FormattedDir, QuorumVoter } from './storage';
 import type { TransactionMetadata } from './transactions';
@@ -227,7 +228,7 @@ export interface ScheduledActionRecord {
 // Controllers and ZooKeeper
 
 /** A controller is elected, or the active one is lost. */
-export interface ControllerChangeRecord {
+export interface ControllerChangeRecord extends WithReasons {
   readonly type: 'ControllerChangeRecord';
   readonly controllerId: number;
   readonly epoch: number;
@@ -351,7 +352,7 @@ export interface PartitionRecord {
 }
 
 /** The changed fields of one partition. A missing field keeps its value. The epochs are always present. */
-export interface PartitionChangeRecord {
+export interface PartitionChangeRecord extends WithReasons {
   readonly type: 'PartitionChangeRecord';
   readonly topicId: string;
   readonly partitionId: number;
@@ -458,7 +459,7 @@ export interface RefusedWriteRecord {
 }
 
 /** The changed logs of a partition's replicas, and the records that were removed from them. */
-export interface ReplicaLogsRecord {
+export interface ReplicaLogsRecord extends WithReasons {
   readonly type: 'ReplicaLogsRecord';
   readonly topicId: string;
   readonly partitionId: number;

@@ -3,7 +3,7 @@ import type { Failure } from '../../base/protocol/errors';
 import type { ElectionType, UpgradeType } from '../../base/protocol/fields';
 import type { TopicPartition } from '../../base/protocol/topicPartition';
 import type { Message } from '../../base/text/phrase';
-import type { DueCause } from './causes';
+import type { Cause, DueCause } from './causes';
 import type { ActiveController, ClusterNode, Partition, Topic } from './cluster';
 import type { ClusterPlan } from './clusterPlan';
 import type { ClusterState } from './clusterState';
@@ -11,6 +11,7 @@ import type { ElectionTimes } from './elections';
 import type { FailureStorage } from './failedActions';
 import type { BatchStorage } from './logView';
 import type { RandomGenerator } from './randomGenerator';
+import type { Reason } from './reasons';
 import type { PartitionChangeRecord, PlainRecord } from './records';
 import type { UserControl } from './users';
 
@@ -24,6 +25,7 @@ export interface ClusterView extends ClusterState, ElectionTimes {
  * turn see these records immediately. All records of a turn are committed together, or none.
  */
 export interface Turn extends ClusterView, BatchStorage, FailureStorage {
+  readonly cause: Cause;
   readonly random: RandomGenerator;
   /** Live followers outside the ISR of a partition with a leader. They start to catch up when the turn ends. */
   readonly brokersToCatchUp: Set<number>;
@@ -105,6 +107,8 @@ export interface PartitionControl {
   readonly allowsPartitionWithoutReplicas: boolean;
   /** Whether a replica moves to another directory only after the controller knows about it (KIP-858). */
   readonly tracksReplicaDirs: boolean;
+  /** Whether a new controller checks the balance of leaders soon, and not only after the interval. */
+  readonly checksBalanceAfterElection: boolean;
   /** Creates partitions from their replicas, by partition number. A partition without a live replica has no leader. */
   createPartitions(
     turn: Turn,
@@ -133,7 +137,7 @@ export interface PartitionControl {
   /** Takes the selected replicas of a live broker offline, because their directory has failed. */
   takeReplicasOffline(turn: Turn, brokerId: number, isLost: (partition: Partition) => boolean): void;
   /** Returns the function with which leaders change their ISRs in this turn (AlterPartition, or the znode). */
-  isrWriter(turn: Turn): (partition: Partition, isr: readonly number[]) => void;
+  isrWriter(turn: Turn): (partition: Partition, isr: readonly number[], reasons: readonly Reason[]) => void;
 }
 
 /** The replicas of new partitions, in the order of the partitions' numbers. */

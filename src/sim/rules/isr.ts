@@ -6,6 +6,7 @@ import type { Profile } from '../../base/profiles/profile';
 import { noLeader, type Partition } from '../model/cluster';
 import type { ReplicaLog } from '../model/log';
 import { isIsrTooSmall } from '../model/partitionHealth';
+import type { ReplicaReason } from '../model/reasons';
 import type { LeaderAndIsrChange } from './election';
 import { commonEndOffset, startOfLeaderEpoch } from './lineage';
 
@@ -114,6 +115,27 @@ export function nextElr(
   if (!isIsrTooSmall(newIsr, minIsr)) return [];
   const candidates = javaIntHashSetOrder([...new Set([...elr, ...isr])]);
   return candidates.filter((id) => !newIsr.includes(id) && !uncleanShutdownIds.includes(id));
+}
+
+/**
+ * Why replicas have joined or left the ELR in `nextElr`. One that has only moved on into the ISR needs no reason here.
+ */
+export function elrReasons(
+  { elr }: Pick<Partition, 'elr'>,
+  next: Pick<Partition, 'isr' | 'elr'>,
+  uncleanShutdownIds: readonly number[],
+  minIsr: number,
+): readonly ReplicaReason[] {
+  const joined = next.elr.filter((id) => !elr.includes(id));
+  const left = elr.filter((id) => !next.elr.includes(id) && !next.isr.includes(id));
+  const distrusted = left.filter((id) => uncleanShutdownIds.includes(id));
+  const unneeded = left.filter((id) => !uncleanShutdownIds.includes(id));
+  const reasons: readonly ReplicaReason[] = [
+    { kind: 'below-min-isr', brokers: joined, minIsr },
+    { kind: 'unclean-shutdown', brokers: distrusted },
+    { kind: 'min-isr-reached', brokers: unneeded, minIsr },
+  ];
+  return reasons.filter(({ brokers }) => brokers.length > 0);
 }
 
 /**

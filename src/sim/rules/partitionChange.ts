@@ -3,9 +3,10 @@
 import { sameItems } from '../../base/lists';
 import type { Profile } from '../../base/profiles/profile';
 import type { Partition } from '../model/cluster';
+import type { LeaderReason, Reason } from '../model/reasons';
 import type { PartitionChangeRecord } from '../model/records';
-import { electInKraft, type IsOnline, type KraftElection, type LeaderAndIsrChange } from './election';
-import { nextElr, nextLastKnownElr } from './isr';
+import { asRequested, electInKraft, type IsOnline, type KraftElection, type LeaderAndIsrChange } from './election';
+import { elrReasons, nextElr, nextLastKnownElr } from './isr';
 
 // ZooKeeper
 
@@ -15,19 +16,23 @@ import { nextElr, nextLastKnownElr } from './isr';
  */
 export function changeByZooKeeperController(
   partition: Partition,
-  change: LeaderAndIsrChange,
+  { leader, isr, unclean }: LeaderAndIsrChange,
   controllerEpoch: number,
   hasRecoveryState: boolean,
+  reasons: readonly Reason[] = [],
 ): PartitionChangeRecord {
   return {
     type: 'PartitionChangeRecord',
     topicId: partition.topicId,
     partitionId: partition.partition,
-    ...change,
-    ...(change.unclean && hasRecoveryState && { recovering: true }),
+    ...(leader !== undefined && { leader }),
+    ...(isr && { isr }),
+    ...(unclean && { unclean }),
+    ...(unclean && hasRecoveryState && { recovering: true }),
     leaderEpoch: partition.leaderEpoch + 1,
     partitionEpoch: partition.partitionEpoch + 1,
     controllerEpoch,
+    ...(reasons.length > 0 && { reasons }),
   };
 }
 
@@ -36,6 +41,7 @@ export function changeByZooKeeperLeader(
   partition: Partition,
   isr: readonly number[],
   controllerEpoch: number,
+  reasons: readonly Reason[] = [],
 ): PartitionChangeRecord {
   return {
     type: 'PartitionChangeRecord',
@@ -46,6 +52,7 @@ export function changeByZooKeeperLeader(
     leaderEpoch: partition.leaderEpoch,
     partitionEpoch: partition.partitionEpoch + 1,
     controllerEpoch,
+    ...(reasons.length > 0 && { reasons }),
   };
 }
 
@@ -62,6 +69,10 @@ export interface PartitionTarget {
   readonly election?: KraftElection;
   /** Replicas that are no longer eligible, because their broker had an unclean shutdown. */
   readonly uncleanShutdownReplicas?: readonly number[];
+  /** Why the caller asks for this ISR. */
+  readonly reasons?: readonly Reason[];
+  /** A client has asked for the election. */
+  readonly isRequested?: boolean;
 }
 
 /** Facts outside the partition that a change depends on. */
@@ -79,6 +90,8 @@ export interface PartitionChangeRules {
   /** Whether an ISR shrink starts a new leader epoch. Brokers in ZooKeeper mode need this during a migration. */
   readonly shrinkStartsEpoch: boolean;
   readonly controllerEpoch: number;
+  /** Adds what only the caller knows to the reason of an election. */
+  readonly explainElection?: (reason: LeaderReason) => readonly Reason[];
 }
 
 /**
@@ -144,6 +157,23 @@ export function changeInKraft(
   if (recovering !== undefined && recovering !== partition.recovering) fields.recovering = recovering;
   if (elected.unclean) fields.unclean = true;
   if (Object.keys(fields).length === 0) return undefined;
+
+  // Most changes have only the caller's reasons. They share that list, which saves time and space in a large cluster.
+  let reasons = target.reasons ?? noReasons;
+  if (elected.reason) {
+    const reason = target.isRequested ? asRequested(elected.reason) : elected.reason;
+    reasons = [...(rules.explainElection?.(reason) ?? [reason]), ...reasons];
+  }
+  if (plan.isr.length < requested.isr.length) {
+    reasons = [...reasons, { kind: 'reassigned', brokers: requested.isr.filter((id) => !plan.isr.includes(id)) }];
+  }
+  // An unclean election replaces both lists, so its reason covers them.
+  if (fields.elr && !uncleanIsr) {
+    reasons = rules.hasElr
+      ? [...reasons, ...elrReasons(partition, { isr, elr }, target.uncleanShutdownReplicas ?? [], rules.minIsr)]
+      : [...reasons, { kind: 'elr-disabled', brokers: partition.elr }];
+  }
+  if (reasons.length > 0) fields.reasons = reasons;
   return {
     type: 'PartitionChangeRecord',
     topicId: partition.topicId,
@@ -154,6 +184,8 @@ export function changeInKraft(
     controllerEpoch: rules.controllerEpoch,
   };
 }
+
+const noReasons: readonly Reason[] = [];
 
 /** The fields of a change while it is built. They are mutable for speed: one turn can create many changes. */
 type ChangedFields = {

@@ -1,7 +1,8 @@
 /** What a follower removes from its log and what it copies when it fetches from its leader. */
 
 import type { ReplicaLog, Truncation } from '../model/log';
-import { commonEndOffset, truncateLineage } from './lineage';
+import type { TruncationReason } from '../model/reasons';
+import { commonEndOffset, epochRanges, truncateLineage } from './lineage';
 
 /**
  * Returns a follower's log after one fetch (kafka.server.ReplicaFetcherThread). The follower truncates records that the
@@ -85,4 +86,24 @@ export function truncationBetween(before: ReplicaLog, after: ReplicaLog): Trunca
   const commonEnd = commonEndOffset(after, before);
   if (commonEnd >= before.endOffset) return undefined;
   return { broker: after.broker, fromOffset: commonEnd, endOffset: before.endOffset };
+}
+
+/**
+ * Why a follower's log is cut at `commonEndOffset`.
+ * @param follower its log before the truncation
+ * @param writerOf the leader that wrote the record with this epoch and offset, if that is known
+ */
+export function truncationReason(
+  leader: ReplicaLog,
+  follower: ReplicaLog,
+  offset: number,
+  writerOf: (epoch: number, offset: number) => number | undefined,
+): TruncationReason {
+  const writers = [];
+  for (const { epoch, startOffset } of epochRanges(follower, offset)) {
+    const writer = writerOf(epoch, startOffset);
+    if (writer !== undefined) writers.push({ leader: writer, epoch });
+  }
+  const isLeaderShorter = leader.endOffset <= offset;
+  return { kind: 'diverged', broker: follower.broker, leader: leader.broker, offset, isLeaderShorter, writers };
 }

@@ -6,6 +6,7 @@ import { missedLeader } from '../model/ledger';
 import type { RecordOf, RecordReaders } from '../model/records';
 import { basicEvent, groupKeyOf, nodeEvent, nodeOf, topicEvent } from './basicEvents';
 import type { StoryEvent } from './event';
+import { newControllerKey, truncationKey } from './eventReasons';
 import type { StoryFacts } from './facts';
 import { faultEvent } from './faultStory';
 import { userEventBuilders } from './userStory';
@@ -81,7 +82,13 @@ export const eventBuilders: RecordReaders<[StoryFacts], Iterable<StoryEvent>> = 
       const what: Phrase = ["lost its majority (epoch {0}): metadata can't change", epoch];
       yield nodeEvent('controller', facts, controllerId, what, 'no majority');
     } else
-      yield nodeEvent('controller', facts, controllerId, ['is the active controller (epoch {0})', epoch], 'controller');
+      yield nodeEvent(
+        'controller',
+        facts,
+        controllerId,
+        ['is the active controller (epoch {0})', epoch],
+        newControllerKey,
+      );
   },
   *MigrationRecord({ phase }) {
     yield basicEvent('cluster', ['migration to KRaft'], [phaseNames[phase]], phase);
@@ -190,7 +197,7 @@ function* replicaLogEvents(record: RecordOf<'ReplicaLogsRecord'>, facts: StoryFa
   });
   // A truncation has the kind 'loss'. Retention, DeleteRecords and compaction have the kind 'deletion'.
   for (const { broker, fromOffset, endOffset } of truncations)
-    yield logEvent('loss', `truncation on ${broker}`, [
+    yield logEvent('loss', truncationKey(broker), [
       'broker {0} truncates its log to match the leader: it deletes {1}, starting at offset {2}',
       broker,
       countPhrase(endOffset - fromOffset, 'record'),

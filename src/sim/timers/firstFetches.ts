@@ -20,7 +20,7 @@ export function* firstFetches(view: ClusterView): Iterable<DueEvent> {
       cause: { kind: 'due', rule: 'caught-up', throttled: false, ...causeBroker(id) },
       run: (turn) => {
         for (const [partition, broker] of turn.followersBeforeFirstFetch())
-          if (broker === id && canDoFirstFetch(turn, partition, id)) replicate(turn, partition, id);
+          if (broker === id && canDoFirstFetch(turn, partition, id)) replicate(turn, partition, { dueFollowerId: id });
       },
     };
   }

@@ -37,6 +37,8 @@ const typesThatAffectCopies: ReadonlySet<ClusterRecord['type']> = new Set([
 interface ChangedLog {
   readonly partition: Partition;
   readonly changes: Set<Change>;
+  /** The ISR before the first of these changes. */
+  readonly isrBefore: readonly number[];
 }
 
 /**
@@ -44,11 +46,12 @@ interface ChangedLog {
  * let followers fetch or truncate. Call `note` for each record, and `settle` at the end of the turn.
  */
 export class PendingBrokerWork {
-  // The topic id, partition number and kind of each change. These are three parallel arrays, because a hundred thousand
-  // objects would need too much memory.
+  // The topic id, partition number, kind and earlier ISR of each change. These are parallel arrays, because a hundred
+  // thousand objects would need too much memory.
   private readonly changedTopics: string[] = [];
   private readonly changedPartitions: number[] = [];
   private readonly changes: Change[] = [];
+  private readonly earlierIsrs: (readonly number[])[] = [];
   /** Brokers that started or whose registration changed. */
   private readonly changedBrokers = new Set<number>();
   /** Brokers whose followers fetch again, so that they can return to the ISR. */
@@ -108,6 +111,7 @@ export class PendingBrokerWork {
       if (leader !== undefined) pending.connections.leaders.add(leader);
       pending.changedTopics.push(topicId);
       pending.changedPartitions.push(partitionId);
+      pending.earlierIsrs.push(before!.isr);
       if (replicas) pending.topicsToCreate.add(topicId);
     },
     ConfigRecord: ({ resourceType }, pending) => {
@@ -186,11 +190,11 @@ export class PendingBrokerWork {
     const ofBrokers = [...this.changedBrokers, ...this.recoveredBrokers].flatMap((id) => turn.partitionsWithLogsOn(id));
     const others = [...(this.replicatesAll ? turn.partitionsHoldingRecords() : []), ...ofBrokers];
     beginLargeCopies(turn, [...changed.map(({ partition }) => partition), ...others], this.caughtUpBrokers);
-    for (const { partition, changes } of changed) {
+    for (const { partition, changes, isrBefore } of changed) {
       if (changes.has('leader')) resetFollowerOffsets(turn, partition);
       const isOnlyIsr = changes.size === 1 && changes.has('isr');
       // In some releases, the high watermark moves only with the next write after the ISR has shrunk (KAFKA-13091).
-      if (!isOnlyIsr || turn.profile.raisesHighWatermarkOnShrink) replicate(turn, partition);
+      if (!isOnlyIsr || turn.profile.raisesHighWatermarkOnShrink) replicate(turn, partition, { isrBefore });
       if (changes.has('leader')) reloadCoordinator(turn, partition);
     }
     for (const partition of others) replicate(turn, partition);
@@ -206,7 +210,7 @@ export class PendingBrokerWork {
       if (withLogs && !withLogs.has(name)) return;
       const partition = found.get(name)?.partition ?? turn.partitionById(topicId, partitionId);
       if (!partition) return;
-      const entry = found.get(name) ?? { partition, changes: new Set() };
+      const entry = found.get(name) ?? { partition, changes: new Set(), isrBefore: this.earlierIsrs[index]! };
       entry.changes.add(this.changes[index]!);
       found.set(name, entry);
     });

@@ -71,6 +71,6 @@ export function* throttledFetch(
 function fetchEverything(turn: Turn, brokerId: number): void {
   turn.emit({ type: 'ThrottledFetchRecord', brokerId, sinceMs: null });
   for (const partition of turn.partitionsWithLogsOn(brokerId))
-    if (!partition.isr.includes(brokerId)) replicate(turn, partition, brokerId);
+    if (!partition.isr.includes(brokerId)) replicate(turn, partition, { dueFollowerId: brokerId });
   joinIsrs(turn, brokerId);
 }

@@ -103,6 +103,7 @@ export class TransactionWriter {
     // The view itself becomes the turn, so reads need no wrapper. An object that inherits from the view would get new
     // hidden classes for each opened cluster, and V8 would look up every method the slow way.
     const turn: Turn = Object.assign(view, {
+      cause,
       random,
       brokersToCatchUp: laggingIds,
       emit,

@@ -2,9 +2,10 @@ import { english, type Phrase, type Translator } from '../../base/text/phrase';
 import { isLagCause } from '../../sim/model/causes';
 import type { ClusterEvent, EventGroup, EventKind } from '../../sim/model/event';
 import type { StoryEvent } from '../../sim/story/event';
+import { reasonsOfEvent } from '../../sim/story/eventReasons';
 import { brokersLeavingIsr } from '../../sim/story/partitionStory';
 import type { Statements } from './connection';
-import { causeOfText } from './history';
+import { causeOfText, recordAt } from './history';
 import { causeDataSql } from './historyRows';
 
 /**
@@ -100,7 +101,7 @@ export function* eventGroups(
   topics?: readonly string[],
   translate: Translator = english,
 ): Iterable<EventGroup> {
-  for (const rows of rowsByCause(statements, topics, 'ASC')) yield* groupsOf(rows, translate);
+  for (const rows of rowsByCause(statements, topics, 'ASC')) yield* groupsOf(statements, rows, translate);
 }
 
 /**
@@ -116,7 +117,7 @@ export function lastEventGroups(
 ): readonly EventGroup[] {
   const newestFirst: EventGroup[] = [];
   for (const rows of rowsByCause(statements, topics, 'DESC', 'AND e.first <= $until', untilOffset)) {
-    newestFirst.push(...groupsOf(rows, translate).reverse());
+    newestFirst.push(...groupsOf(statements, rows, translate).reverse());
     if (newestFirst.length >= count) break;
   }
   return newestFirst.slice(0, count).reverse();
@@ -126,7 +127,7 @@ export function lastEventGroups(
 export function eventGroupsSince(statements: Statements, offset: number, translate = english): readonly EventGroup[] {
   const newestFirst: EventGroup[] = [];
   for (const rows of rowsByCause(statements, undefined, 'DESC', '', undefined, /* pageSize */ 32)) {
-    const groups = groupsOf(rows, translate);
+    const groups = groupsOf(statements, rows, translate);
     newestFirst.push(...groups.filter(({ first }) => first.offset >= offset).reverse());
     if (groups.some(({ first }) => first.offset < offset)) break;
   }
@@ -144,7 +145,7 @@ export function eventsAfter(
   for (const each of rows) byCause.set(each.cause, [...(byCause.get(each.cause) ?? []), each]);
   return {
     lastRow: rows.at(-1)?.id ?? row,
-    byCause: new Map([...byCause].map(([cause, causeRows]) => [cause, groupsOf(causeRows, translate)])),
+    byCause: new Map([...byCause].map(([cause, causeRows]) => [cause, groupsOf(statements, causeRows, translate)])),
   };
 }
 
@@ -158,7 +159,7 @@ export function lastNodeEvent(
   const row = statements
     .sql(`${select} WHERE e.node = ? AND e.kind = 'node' AND e.last < ? ORDER BY e.id DESC LIMIT 1`)
     .get(node, beforeOffset) as EventRow | undefined;
-  return row && eventsOf(row, translate)[0];
+  return row && eventsOf(statements, row, translate)[0];
 }
 
 /** The event of the topic itself (not of a partition) whose range of history offsets includes `offset`. */
@@ -171,7 +172,7 @@ export function topicEventAt(
   const row = statements
     .sql(`${select} WHERE e.topic = ? AND e.kind = 'topic' AND ? BETWEEN e.first AND e.last ORDER BY e.id LIMIT 1`)
     .get(topic, offset) as EventRow | undefined;
-  return row && eventsOf(row, translate)[0];
+  return row && eventsOf(statements, row, translate)[0];
 }
 
 /** Every topic with events, including deleted ones. An event that is not about a topic has the topic ''. */
@@ -220,14 +221,14 @@ function* rowsByCause(
 }
 
 /** Groups similar events of one cause across topics, in the order of their first event. */
-function groupsOf(rows: readonly EventRow[], translate = english): EventGroup[] {
+function groupsOf(statements: Statements, rows: readonly EventRow[], translate = english): EventGroup[] {
   const byShape = new Map<string, { count: number; readonly events: ClusterEvent[] }>();
   for (const row of rows) {
     const similar = byShape.get(row.shape);
-    if (!similar) byShape.set(row.shape, { count: row.count, events: eventsOf(row, translate) });
+    if (!similar) byShape.set(row.shape, { count: row.count, events: eventsOf(statements, row, translate) });
     else {
       similar.count += row.count;
-      if (similar.events.length <= maxSeparateEvents) similar.events.push(...eventsOf(row, translate));
+      if (similar.events.length <= maxSeparateEvents) similar.events.push(...eventsOf(statements, row, translate));
     }
   }
   const groups = [...byShape.values()].flatMap(({ count, events }): EventGroup[] => {
@@ -237,7 +238,7 @@ function groupsOf(rows: readonly EventRow[], translate = english): EventGroup[] 
   return groups.sort((one, other) => one.first.offset - other.first.offset);
 }
 
-function eventsOf(row: EventRow, translate: Translator): ClusterEvent[] {
+function eventsOf(statements: Statements, row: EventRow, translate: Translator): ClusterEvent[] {
   let cause = causeOfText(row.cause, row.data);
   if (isLagCause(cause)) {
     const followerIds = brokersLeavingIsr(row.shape);
@@ -252,5 +253,6 @@ function eventsOf(row: EventRow, translate: Translator): ClusterEvent[] {
     subject: translate(subject),
     what: translate(what),
     ...(isr && { isr }),
+    reasons: reasonsOfEvent(row.kind, row.shape, () => recordAt(statements, offset)),
   }));
 }

@@ -1,7 +1,7 @@
 // Every command reads these, so they are apart from the long SQL text of schema.ts.
 
 /** A file with a newer schema version is refused. An older file is migrated when it is opened (see migrations.ts). */
-export const schemaVersion = 20;
+export const schemaVersion = 21;
 
 /** "KLAB": identifies a cluster's file among SQLite files. */
 export const applicationId = 0x4b4c4142;

@@ -5,6 +5,7 @@ import type { ClusterRecord, RecordCause } from '../../sim/model/records';
 import { AbsentBrokers } from './absentBrokers';
 import type { Statements } from './connection';
 import { causeDataSql, wholeRecord } from './historyRows';
+import { reasonRestorer } from './sharedReasons';
 
 /** A page of the history, with one list for each column. */
 type HistoryPage = readonly [offsets: number[], timesMs: number[], causeIds: number[], records: ClusterRecord[]];
@@ -39,6 +40,7 @@ export function* history(file: Statements, filter: HistoryFilter = {}): Iterable
     ...(topicId !== undefined && { topicId }),
     ...(type !== undefined && { type }),
   };
+  const withReasons = reasonRestorer(file);
   let cause: RecordCause | undefined;
   for (let from = firstOffset; ; ) {
     const page = pageQuery.get({ from, ...parameters }) as string;
@@ -46,11 +48,17 @@ export function* history(file: Statements, filter: HistoryFilter = {}): Iterable
     for (let at = 0; at < offsets.length; at++) {
       countWork();
       if (!cause || cause.id !== causeIds[at]) cause = causeOf(file, causeIds[at]!);
-      yield { offset: offsets[at]!, timeMs: timesMs[at]!, record: wholeRecord(records[at]!), cause };
+      yield { offset: offsets[at]!, timeMs: timesMs[at]!, record: withReasons(wholeRecord(records[at]!)), cause };
     }
     if (offsets.length < pageSize) return;
     from = offsets.at(-1)! + 1;
   }
+}
+
+/** One record, without its cause. */
+export function recordAt(file: Statements, offset: number): ClusterRecord | undefined {
+  const data = file.sql('SELECT data FROM record WHERE offset = ?').pluck().get(offset) as string | undefined;
+  return data === undefined ? undefined : reasonRestorer(file)(wholeRecord(JSON.parse(data) as ClusterRecord));
 }
 
 const causeQuery = `SELECT ${causeDataSql} FROM cause c WHERE id = ?`;

@@ -89,6 +89,8 @@ const migrations: Readonly<Record<number, Migration>> = {
   18: () => undefined,
   // Version 20 has the same tables. Earlier releases know neither its pending stops nor a broker without a controller.
   19: () => undefined,
+  // Version 21 has the same tables. Its new records have reasons, and the old ones stay without.
+  20: () => undefined,
 };
 
 /**

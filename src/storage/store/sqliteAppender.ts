@@ -1,5 +1,6 @@
 import type { Cause } from '../../sim/model/causes';
 import type { Partition } from '../../sim/model/cluster';
+import { isPartOfCopying } from '../../sim/model/knowledge';
 import type { ClusterRecord } from '../../sim/model/records';
 import type { Appender, CommandEffect } from '../../sim/model/store';
 import { type StoryFacts, usesControlRequests } from '../../sim/story/facts';
@@ -11,6 +12,7 @@ import { insertFailedAction } from './failedActions';
 import { sameCommandAs } from './historyRows';
 import type { LatestCommands, NewCommand } from './latestCommands';
 import type { Replay } from './replay';
+import { ReasonSharer, withoutReasons } from './sharedReasons';
 import type { StateView } from './stateView';
 import { storedCause, storedFailure, storedRecord } from './storedRecords';
 import type { StoredView } from './storedView';
@@ -26,9 +28,12 @@ export class SqliteAppender implements Appender {
   /** Converts records to the events that `kafka-lab events` shows. */
   private readonly story: Story;
   private readonly images: BeforeImages;
+  private readonly reasons = new ReasonSharer();
   /** The id of the current command or timer in table `cause`; undefined until it has written its first record. */
   private causeId: number | undefined;
   private isDryRun = false;
+  /** The current cause builds an imported cluster. Its changes never happened there, so they have no reasons. */
+  private isCopying = false;
   /** The command that begins in this transaction; undefined if none begins. */
   private command: NewCommand | undefined;
   /** The last command that this transaction has stored in full. */
@@ -62,8 +67,10 @@ export class SqliteAppender implements Appender {
     this.causeId ??= this.insertCause(cause);
     // A dry run is rolled back, so it has no events.
     if (!this.isDryRun) this.story.addRecord(record, this.nextOffset, before);
+    const row =
+      this.isDryRun || this.isCopying ? withoutReasons(record) : this.reasons.shortened(record, this.nextOffset);
     // `newRecords` is a buffer. Its `flush` writes the records to the history, and `drop` discards them.
-    view.newRecords.add(this.nextOffset++, view.nowMs, record, this.causeId);
+    view.newRecords.add(this.nextOffset++, view.nowMs, row, this.causeId);
     this.images.saveRowsOf(record, before);
     this.replay.apply(record);
   }
@@ -71,6 +78,7 @@ export class SqliteAppender implements Appender {
   private insertCause(cause: Cause): number {
     const { view, lastCommand } = this;
     const isRepeated = cause === lastCommand?.cause;
+    this.isCopying = isPartOfCopying(cause);
     const data = isRepeated ? sameCommandAs(lastCommand.id) : JSON.stringify(storedCause(cause));
     const id = Number(
       view.sql('INSERT INTO cause (time_ms, data) VALUES (?, ?)').run(view.nowMs, data).lastInsertRowid,
@@ -84,6 +92,7 @@ export class SqliteAppender implements Appender {
     if (this.causeId === undefined) return;
     this.story.finishCause(this.nextOffset - 1);
     this.events.finish(this.causeId);
+    this.reasons.clear();
     this.causeId = undefined;
   }
 

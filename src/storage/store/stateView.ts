@@ -175,10 +175,24 @@ export class StateView extends LogsView implements ClusterView {
   }
 
   /** The cluster time at which the leader of an epoch wrote the record at an offset. */
-  appendTimeMs({ topicKey, partition }: PartitionKey, leaderEpoch: number, offset: number): number | undefined {
+  appendTimeMs(key: PartitionKey, leaderEpoch: number, offset: number): number | undefined {
+    return this.valueOfAppend('time_ms', key, leaderEpoch, offset);
+  }
+
+  appendingLeader(key: PartitionKey, leaderEpoch: number, offset: number): number | undefined {
+    return this.valueOfAppend("data ->> 'leader'", key, leaderEpoch, offset);
+  }
+
+  /** @param value SQL for a number in the row of the AppendRecord */
+  private valueOfAppend(
+    value: string,
+    { topicKey, partition }: PartitionKey,
+    leaderEpoch: number,
+    offset: number,
+  ): number | undefined {
     this.newRecords.flush();
     const row = this.sql(
-      `SELECT time_ms FROM record WHERE offset = (SELECT record FROM batch
+      `SELECT ${value} FROM record WHERE offset = (SELECT record FROM batch
          WHERE topic = ? AND partition = ? AND leader_epoch = ? AND base_offset <= ?
          ORDER BY base_offset DESC LIMIT 1)`,
     );

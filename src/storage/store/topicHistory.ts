@@ -3,6 +3,7 @@ import type { ClusterEvent } from '../../sim/model/event';
 import type { HistoryEntry } from '../../sim/model/history';
 import type { ClusterRecord } from '../../sim/model/records';
 import type { StoryEvent } from '../../sim/story/event';
+import { reasonsOfEvent } from '../../sim/story/eventReasons';
 import { EventRebuilder } from '../../sim/story/eventRebuilder';
 import type { Statements } from './connection';
 import { historyRangesOfTopic } from './eventRanges';
@@ -26,9 +27,9 @@ export function* singleEvents(
   );
   let latestEntry: HistoryEntry | undefined;
   function* flush(): Iterable<ClusterEvent> {
-    const { timeMs, cause } = latestEntry!;
+    const { timeMs, cause, record } = latestEntry!;
     for (const [event, offset] of pending) {
-      const { kind, node, isr } = event;
+      const { kind, groupKey, node, isr } = event;
       yield {
         offset,
         timeMs,
@@ -38,6 +39,7 @@ export function* singleEvents(
         subject: translate(event.subject()),
         what: translate(event.what()),
         isr,
+        reasons: reasonsOfEvent(kind, groupKey, () => record),
       };
     }
     pending = [];

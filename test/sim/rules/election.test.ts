@@ -9,7 +9,7 @@ import {
   electPreferredInZooKeeper,
   isElectionNeeded,
 } from '../../../src/sim/rules/election';
-import { only, partition } from './examples';
+import { only, partition, withoutReasons } from './examples';
 
 // Each row has a name, the partition's differences from `partition()`, the online brokers, and the result.
 
@@ -53,13 +53,13 @@ describe('KRaft', () => {
     ['the last leader is offline', { ...empty, lastKnownElr: [3] }, [2], clean(noLeader)],
     ['the last leader is not known', { ...empty, lastKnownElr: [2, 3] }, [2, 3], clean(noLeader)],
   ])('online election: %s', (_, state, online, expected) => {
-    expect(electInKraft(partition(state), 'online', only(online), true)).toEqual(expected);
+    expect(withoutReasons(electInKraft(partition(state), 'online', only(online), true))).toEqual(expected);
   });
 
   test('without ELR, the last leader has no special right', () => {
-    expect(electInKraft(partition({ ...empty, lastKnownElr: [3] }), 'online', only([3]), false)).toEqual(
-      clean(noLeader),
-    );
+    expect(
+      withoutReasons(electInKraft(partition({ ...empty, lastKnownElr: [3] }), 'online', only([3]), false)),
+    ).toEqual(clean(noLeader));
   });
 
   test.each([
@@ -68,7 +68,7 @@ describe('KRaft', () => {
     ['the first replica is offline', { leader: 3 }, [2, 3], clean(3)],
     ['it is never unclean', { leader: noLeader, isr: [3] }, [1, 2], clean(noLeader)],
   ])('preferred election: %s', (_, state, online, expected) => {
-    expect(electInKraft(partition(state), 'preferred', only(online), true)).toEqual(expected);
+    expect(withoutReasons(electInKraft(partition(state), 'preferred', only(online), true))).toEqual(expected);
   });
 
   test.each([
@@ -77,7 +77,7 @@ describe('KRaft', () => {
     ['then the first online replica', { isr: [1] }, [2, 3], unclean(2)],
     ['no replica is online', { isr: [1] }, [], clean(noLeader)],
   ])('unclean election: %s', (_, state, online, expected) => {
-    expect(electInKraft(partition(state), 'unclean', only(online), true)).toEqual(expected);
+    expect(withoutReasons(electInKraft(partition(state), 'unclean', only(online), true))).toEqual(expected);
   });
 });
 
@@ -88,15 +88,15 @@ describe('ZooKeeper', () => {
     ['the partition never had a leader', { isr: [] }, [2, 3], { leader: 2, isr: [2, 3] }],
     ['no replica is online', { isr: [] }, [], undefined],
   ])('offline partition: %s', (_, state, online, expected) => {
-    expect(electInZooKeeper(partition(state), only(online), false)).toEqual(expected);
-    expect(electInZooKeeper(partition(state), only(online), true)).toEqual(expected);
+    expect(withoutReasons(electInZooKeeper(partition(state), only(online), false))).toEqual(expected);
+    expect(withoutReasons(electInZooKeeper(partition(state), only(online), true))).toEqual(expected);
   });
 
   test.each([
     [false, undefined],
     [true, { leader: 2, isr: [2], unclean: true }],
   ])('no in-sync replica is online, and unclean.leader.election.enable is %s', (allowsUnclean, expected) => {
-    expect(electInZooKeeper(partition({ isr: [1] }), only([2, 3]), allowsUnclean)).toEqual(expected);
+    expect(withoutReasons(electInZooKeeper(partition({ isr: [1] }), only([2, 3]), allowsUnclean))).toEqual(expected);
   });
 
   test.each([
@@ -104,7 +104,7 @@ describe('ZooKeeper', () => {
     ['the first replica is out of sync', { leader: 3, isr: [2, 3] }, [1, 2, 3], undefined],
     ['the first replica is offline', { leader: 3 }, [2, 3], undefined],
   ])('preferred election: %s', (_, state, online, expected) => {
-    expect(electPreferredInZooKeeper(partition(state), only(online))).toEqual(expected);
+    expect(withoutReasons(electPreferredInZooKeeper(partition(state), only(online)))).toEqual(expected);
   });
 
   test.each([
@@ -112,7 +112,7 @@ describe('ZooKeeper', () => {
     ['offline replicas leave the ISR too', {}, [1, 3], { leader: 3, isr: [3] }],
     ['it is never unclean', { isr: [1] }, [1, 2, 3], undefined],
   ])('controlled shutdown: %s', (_, state, online, expected) => {
-    expect(electForShutdownInZooKeeper(partition(state), only(online))).toEqual(expected);
+    expect(withoutReasons(electForShutdownInZooKeeper(partition(state), only(online)))).toEqual(expected);
   });
 
   test.each([
@@ -121,7 +121,7 @@ describe('ZooKeeper', () => {
     ['an offline leader is replaced', { leader: 3 }, [1, 2], { leader: 2 }],
     ['no target replica is in sync', { isr: [1] }, [1, 2, 3], undefined],
   ])('reassignment to 3, 2: %s', (_, state, online, expected) => {
-    expect(electForReassignmentInZooKeeper(partition(state), [3, 2], only(online))).toEqual(expected);
+    expect(withoutReasons(electForReassignmentInZooKeeper(partition(state), [3, 2], only(online)))).toEqual(expected);
   });
 });
 
@@ -129,5 +129,42 @@ test('ZooKeeper has no unclean election while a member of the ISR runs, even one
   const cancelled = { replicas: [2], isr: [1] };
   expect(electInZooKeeper(cancelled, () => true, true)).toBeUndefined();
   expect(electInZooKeeper({ ...cancelled, isr: [1, 3] }, (id) => id !== 3, true)).toBeUndefined();
-  expect(electInZooKeeper(cancelled, (id) => id === 2, true)).toEqual({ leader: 2, isr: [2], unclean: true });
+  expect(withoutReasons(electInZooKeeper(cancelled, (id) => id === 2, true))).toEqual({
+    leader: 2,
+    isr: [2],
+    unclean: true,
+  });
+});
+
+describe('the reason of an election', () => {
+  const replicas = [1, 3, 2];
+  const lagging = partition({ replicas, isr: [2, 1] });
+  const empty = partition({ replicas, leader: noLeader, isr: [] });
+  const online = only([2, 3]);
+  const fromIsr = { kind: 'first-in-isr', leader: 2, replicas, candidates: [2], passedOver: [3] };
+  const unclean = { kind: 'first-online', leader: 3, replicas, allowedBy: 'setting' };
+  const preferred = { kind: 'preferred', leader: 1, replicas };
+
+  test.each([
+    ['KRaft, from the ISR', electInKraft(lagging, 'online', online, true), fromIsr],
+    ['ZooKeeper, from the ISR', electInZooKeeper(lagging, online, false), fromIsr],
+    ['ZooKeeper, a shutdown', electForShutdownInZooKeeper(lagging, only(replicas)), fromIsr],
+    [
+      'from the ELR',
+      electInKraft({ ...empty, elr: [2] }, 'online', online, true),
+      { ...fromIsr, kind: 'first-in-elr' },
+    ],
+    [
+      'the last known leader',
+      electInKraft({ ...empty, lastKnownElr: [2] }, 'online', online, true),
+      { kind: 'last-known-leader', leader: 2, replicas, passedOver: [3] },
+    ],
+    ['KRaft, unclean', electInKraft({ ...empty, isr: [1] }, 'unclean', online, true), unclean],
+    ['ZooKeeper, unclean', electInZooKeeper({ ...empty, isr: [1] }, online, true), unclean],
+    ['KRaft, preferred', electInKraft({ ...lagging, leader: 2 }, 'preferred', only(replicas), true), preferred],
+    ['ZooKeeper, preferred', electPreferredInZooKeeper({ ...lagging, leader: 2 }, only(replicas)), preferred],
+    ['a leader that stays has none', electInKraft(lagging, 'preferred', only(replicas), true), undefined],
+  ])('%s', (_, result, expected) => {
+    expect(result!.reason).toEqual(expected);
+  });
 });

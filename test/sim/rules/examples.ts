@@ -38,3 +38,8 @@ export function log(
   const lineage = Object.entries(epochStarts).map(([epoch, startOffset]) => ({ epoch: Number(epoch), startOffset }));
   return { ...emptyLog(1), endOffset, lineage, ...changes };
 }
+
+/** What a rule has decided, without why. */
+export function withoutReasons(result) {
+  return result && { ...result, reason: undefined, reasons: undefined };
+}

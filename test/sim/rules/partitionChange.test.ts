@@ -7,7 +7,7 @@ import {
   type PartitionChangeRules,
   type PartitionTarget,
 } from '../../../src/sim/rules/partitionChange';
-import { only, partition } from './examples';
+import { only, partition, withoutReasons } from './examples';
 
 const controllerEpoch = 3;
 const record = { type: 'PartitionChangeRecord', topicId: 'id', partitionId: 0, partitionEpoch: 8, controllerEpoch };
@@ -52,7 +52,7 @@ describe('KRaft', () => {
         shrinkStartsEpoch: false,
         ...rules,
       });
-      expect(change).toEqual(expected);
+      expect(withoutReasons(change)).toEqual(expected);
     };
   }
 

@@ -32,6 +32,7 @@ import { pageSentences } from './page';
 import { practiceSentences } from './practice';
 import { practiceVerdictSentences } from './practiceVerdict';
 import { realClusterSentences } from './realCluster';
+import { reasonTexts } from './reasons';
 import { recordedLabSentences } from './recordedLabs';
 import { recordSentences } from './records';
 import { rehearsalSentences } from './rehearse';
@@ -64,6 +65,7 @@ export const korean = {
   ...apiSentences,
   ...replicationSentences,
   ...storySentences,
+  ...reasonTexts,
   ...checkSentences,
   ...explainSentences,
   ...findingSentences,

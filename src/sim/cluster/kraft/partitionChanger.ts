@@ -2,10 +2,12 @@ import type { ClusterNode, Partition } from '../../model/cluster';
 import type { PartitionPages } from '../../model/clusterState';
 import { minInsyncReplicas, uncleanElectionEnabled } from '../../model/effectiveConfig';
 import { aliveBrokerIds, collectLaggingFollowers } from '../../model/liveness';
+import type { LeaderReason, ReplicaReason } from '../../model/reasons';
 import type { Turn } from '../../model/turn';
 import { isCleanRestart } from '../../rules/nodes';
 import { changeInKraft, type PartitionChangeRules, type PartitionTarget } from '../../rules/partitionChange';
 import { isReportedOffline } from '../fullDisks';
+import { electionReasons } from '../turnReasons';
 import { kraftHasTakenOver } from '../zookeeper/migrationState';
 import { isElrEnabled } from './features';
 
@@ -31,6 +33,7 @@ export function partitionChanger(turn: Turn, brokerToRemove?: number): Partition
     reassignmentCompletion: turn.profile.reassignmentCompletion,
     shrinkStartsEpoch: kraftHasTakenOver(turn),
     controllerEpoch: epoch,
+    explainElection: (reason: LeaderReason) => electionReasons(turn, reason),
   };
   // Only the calculation of the ELR uses `minIsr`.
   const rulesFor = (topic: string): PartitionChangeRules => {
@@ -78,7 +81,7 @@ export function leaveIsrsAfterRestart(turn: Turn, broker: ClusterNode): void {
     hasFailedDir: turn.failedDirs(broker.id).size > 0,
     isRegistered: broker.registered,
   });
-  removeFromIsrs(turn, broker.id, { uncleanShutdown: !isClean });
+  removeFromIsrs(turn, broker.id, { kind: 'restarted', brokers: [broker.id] }, { uncleanShutdown: !isClean });
 }
 
 /**
@@ -103,7 +106,13 @@ interface RemovalOptions {
  * Removes a broker from the ISRs of all partitions, or of those that `isLost` selects. If it leads one of them, that
  * partition gets another leader if possible.
  */
-export function removeFromIsrs(turn: Turn, brokerId: number, { uncleanShutdown, isLost }: RemovalOptions = {}): void {
+export function removeFromIsrs(
+  turn: Turn,
+  brokerId: number,
+  reason: ReplicaReason,
+  { uncleanShutdown, isLost }: RemovalOptions = {},
+): void {
+  const reasons = [reason];
   const change = partitionChanger(turn, isLost ? undefined : brokerId);
   // After an unclean shutdown the broker leaves the ELRs too, so partitions where it is not in sync are read as well.
   forEachPartition(turn.partitionsOnBroker(brokerId, uncleanShutdown ? undefined : 'in-sync'), (partition) => {
@@ -113,6 +122,7 @@ export function removeFromIsrs(turn: Turn, brokerId: number, { uncleanShutdown, 
       isr: partition.isr.filter((id) => id !== brokerId),
       election: change.electionAllowedByTopic(partition),
       uncleanShutdownReplicas: uncleanShutdown ? [brokerId] : [],
+      reasons: partition.isr.includes(brokerId) ? reasons : [],
     });
   });
 }

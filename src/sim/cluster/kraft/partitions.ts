@@ -17,6 +17,7 @@ export const kraftPartitions: PartitionControl = {
   allowsPartitionWithoutReplicas: false,
   // A replica moves to another log directory only after the controller knows about the move (KIP-858).
   tracksReplicaDirs: true,
+  checksBalanceAfterElection: false,
 
   createPartitions(turn, topic, assignments) {
     for (const record of newPartitions(turn, topic, assignments, () => initialEpoch)) turn.emit(record);
@@ -25,7 +26,7 @@ export const kraftPartitions: PartitionControl = {
   elect(turn, partition, type) {
     // A KRaft controller removes a leader as soon as it is offline, so every leader counts as online.
     if (!isElectionNeeded(partition, type, () => true)) return failure('ELECTION_NOT_NEEDED');
-    const hasChanged = partitionChanger(turn)(partition, { election: type });
+    const hasChanged = partitionChanger(turn)(partition, { election: type, isRequested: true });
     if (hasChanged) return undefined;
     // During a migration from ZooKeeper, the controller's profile may differ from the brokers' profile.
     const { messages } = controllerProfile(turn);
@@ -73,13 +74,14 @@ export const kraftPartitions: PartitionControl = {
   // The order of the HashMap in LocalReplicaChanges. Kafka adds all replicas of a topic to it in one step.
   replicaCreationOrder: (replicas) => javaTopicPartitionOrder(replicas, javaMapCopyCapacity(replicas.length)),
 
-  takeReplicasOffline: (turn, brokerId, isLost) => removeFromIsrs(turn, brokerId, { isLost }),
+  takeReplicasOffline: (turn, brokerId, isLost) =>
+    removeFromIsrs(turn, brokerId, { kind: 'dir-failed', brokers: [brokerId] }, { isLost }),
 
   isrWriter(turn) {
     const change = partitionChanger(turn);
-    return (partition, isr) => {
+    return (partition, isr, reasons) => {
       // A leader's first ISR change after an unclean election ends LeaderRecoveryState.RECOVERING.
-      change(partition, { isr, recovering: false, election: change.electionAllowedByTopic(partition) });
+      change(partition, { isr, reasons, recovering: false, election: change.electionAllowedByTopic(partition) });
     };
   },
 };

@@ -3,6 +3,7 @@ import type { DueCause } from '../../model/causes';
 import { type ActiveController, type ClusterNode, noLeader } from '../../model/cluster';
 import { isLinked } from '../../model/linkedNodes';
 import { hasProcess, isController, listedVoterIds } from '../../model/liveness';
+import type { ControllerReason } from '../../model/reasons';
 import type { VotersRecord } from '../../model/records';
 import { earliestJoinMs } from '../../model/scriptedNodes';
 import type { QuorumVoter } from '../../model/storage';
@@ -170,22 +171,34 @@ function electLeader(turn: Turn): void {
   if (!winner) return;
   const runningFollowers = candidates.filter((voter) => keptRunning(voter, active));
   const epoch = active.epoch + 1 + (runningFollowers.length > 1 ? 1 : 0) + failedElectionCount(turn, active);
-  becomeLeader(turn, winner.id, epoch);
+  becomeLeader(turn, winner.id, epoch, voteAmong(candidates));
+}
+
+export function voteAmong(candidates: readonly ClusterNode[]): ControllerReason {
+  return { kind: 'controller-vote', candidates: candidates.map(({ id }) => id) };
+}
+
+function resignation(active: ActiveController, candidates: readonly ClusterNode[]): ControllerReason {
+  return { kind: 'controller-resigned', formerController: active.id, candidates: candidates.map(({ id }) => id) };
 }
 
 /** A leader that shuts down cleanly names a successor (EndQuorumEpoch). The successor is elected immediately. */
 export function handOver(turn: Turn): void {
   const active = turn.activeController();
-  const [successor] = upToDateVoters(turn, active);
-  if (hasMajority(turn) && successor) becomeLeader(turn, successor.id, active.epoch + 1);
+  const candidates = upToDateVoters(turn, active);
+  const [successor] = candidates;
+  if (hasMajority(turn) && successor)
+    becomeLeader(turn, successor.id, active.epoch + 1, resignation(active, candidates));
 }
 
 /** The leader resigns, for example after an internal error. If possible, another voter leads in the next epoch. */
 export function resign(turn: Turn): void {
   const active = turn.activeController();
-  const candidates = upToDateVoters(turn, active);
-  const successor = candidates.find(({ id }) => id !== active.id) ?? candidates[0];
-  if (successor) becomeLeader(turn, successor.id, active.epoch + 1);
+  const upToDate = upToDateVoters(turn, active);
+  const others = upToDate.filter(({ id }) => id !== active.id);
+  const candidates = others.length > 0 ? others : upToDate;
+  const [successor] = candidates;
+  if (successor) becomeLeader(turn, successor.id, active.epoch + 1, resignation(active, candidates));
 }
 
 /** Records that the quorum has lost its leader or its majority, or that both are back before the leader resigned. */
@@ -211,7 +224,15 @@ function updateQuorum(turn: Turn): void {
   } else if (isGone) {
     forgetLastLeader(turn);
   } else if (isHealthy && turn.nowMs < active.lostSinceMs + checkQuorumTimeoutMs(turn)) {
-    turn.emit({ type: 'ControllerChangeRecord', controllerId: active.id, epoch, sinceMs: turn.nowMs, unlisted });
+    const reasons = [{ kind: 'majority-returned' }] as const;
+    turn.emit({
+      type: 'ControllerChangeRecord',
+      controllerId: active.id,
+      epoch,
+      sinceMs: turn.nowMs,
+      unlisted,
+      reasons,
+    });
   }
 }
 
@@ -229,11 +250,11 @@ function forgetLastLeader(turn: Turn): void {
   });
 }
 
-export function becomeLeader(turn: Turn, controllerId: number, epoch: number): void {
+export function becomeLeader(turn: Turn, controllerId: number, epoch: number, reason: ControllerReason): void {
   const isFirstLeader = turn.activeController().epoch === 0 && !turn.features().has('metadata.version');
   // Add 1 for the leader's first record, a LeaderChangeMessage, which the history does not store.
   const unlisted = unstoredRecordCount(turn.activeController(), turn.nowMs) + 1;
-  turn.emit({ type: 'ControllerChangeRecord', controllerId, epoch, sinceMs: turn.nowMs, unlisted });
+  turn.emit({ type: 'ControllerChangeRecord', controllerId, epoch, sinceMs: turn.nowMs, unlisted, reasons: [reason] });
   if (isFirstLeader) writeBootstrapRecords(turn, turn.node(controllerId)!);
   registerControllers(turn);
 }

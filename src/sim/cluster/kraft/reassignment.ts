@@ -1,6 +1,7 @@
 import { type Failure, failure } from '../../../base/protocol/errors';
 import type { Partition } from '../../model/cluster';
 import { registeredBrokerIds } from '../../model/liveness';
+import type { ReplicaReason } from '../../model/reasons';
 import type { Turn } from '../../model/turn';
 import type { PartitionChanger } from './partitionChanger';
 import { replicaListProblem } from './replicaLists';
@@ -49,9 +50,15 @@ export function cancelReassignment(partition: Partition, change: PartitionChange
         'because it would require an unclean leader election.',
     );
   }
+  const forced = isr.length === 0 ? replicas.slice(0, 1) : [];
+  const reasons: readonly ReplicaReason[] = [
+    { kind: 'forced-into-isr', brokers: forced },
+    { kind: 'reassigned', brokers: partition.isr.filter((id) => addingReplicas.includes(id)) },
+  ];
   change(partition, {
     replicas,
-    isr: isr.length === 0 ? replicas.slice(0, 1) : isr,
+    isr: [...isr, ...forced],
+    reasons: reasons.filter(({ brokers }) => brokers.length > 0),
     addingReplicas: [],
     removingReplicas: [],
     election,

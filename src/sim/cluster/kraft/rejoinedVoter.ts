@@ -1,7 +1,7 @@
 import { isLinked, unlinkedSinceMs } from '../../model/linkedNodes';
 import { isController } from '../../model/liveness';
 import type { ClusterView, DueEvent, QuorumControl, Turn } from '../../model/turn';
-import { becomeLeader, electionCause, failedElectionMs, hasQuorum, upToDateVoters, voters } from './quorum';
+import { becomeLeader, electionCause, failedElectionMs, hasQuorum, upToDateVoters, voteAmong, voters } from './quorum';
 import { fetchTimeoutMs } from './quorumTimeouts';
 
 /**
@@ -20,7 +20,7 @@ export const handleVoterReconnect: QuorumControl['onLinkRestored'] = (turn, node
   // The log of the isolated voter is too short to win.
   const candidates = upToDateVoters(turn, active).filter(({ id }) => id !== node.id);
   const winner = turn.profile.electionWinner === 'lowest-id' ? candidates[0] : candidates.at(-1);
-  if (winner && voterEpoch > active.epoch) becomeLeader(turn, winner.id, voterEpoch + 1);
+  if (winner && voterEpoch > active.epoch) becomeLeader(turn, winner.id, voterEpoch + 1, voteAmong(candidates));
 };
 
 /**
@@ -36,12 +36,14 @@ export function forcedElection(view: ClusterView): DueEvent | undefined {
     running.some((other) => other.id !== id && isLinked(view, id, other.id)),
   );
   const cutTimesMs = connected.flatMap(({ id }) => unlinkedSinceMs(view, id, active.id) ?? []);
-  const winner = upToDateVoters(view, active).find((voter) =>
+  const candidates = upToDateVoters(view, active).filter((voter) =>
     connected.every(({ id }) => isLinked(view, id, voter.id)),
   );
+  const [winner] = candidates;
   if (cutTimesMs.length === 0 || !winner) return undefined;
   const atMs = Math.max(Math.min(...cutTimesMs) + fetchTimeoutMs(view) + failedElectionMs, view.nowMs);
-  return { atMs, cause: electionCause(view), run: (turn) => becomeLeader(turn, winner.id, active.epoch + 2) };
+  const run = (turn: Turn): void => becomeLeader(turn, winner.id, active.epoch + 2, voteAmong(candidates));
+  return { atMs, cause: electionCause(view), run };
 }
 
 /** The leader epoch at this cluster time (ms). */

@@ -3,8 +3,10 @@ import type { ClusterNode } from '../../model/cluster';
 import { brokerSetting, controllerSetting, decidingController } from '../../model/effectiveConfig';
 import { reachesController } from '../../model/linkedNodes';
 import { isBroker, isConsideredAlive, isHeartbeating } from '../../model/liveness';
+import type { ReplicaReason } from '../../model/reasons';
 import type { ClusterView, SessionControl, Turn } from '../../model/turn';
 import { brokerStartUpMs, setProcess } from '../processes';
+import { absenceReason } from '../turnReasons';
 import { metadataEndOffset } from './metadataLog';
 import {
   forEachPartition,
@@ -45,7 +47,7 @@ export const kraftSessions: SessionControl = {
 
   open: (turn, broker) => registerAndUnfence(turn, broker, () => metadataEndOffset(turn)),
 
-  end: fence,
+  end: (turn, broker) => fence(turn, broker, absenceReason(turn, broker.id)),
 
   // The controller refuses the heartbeats of a broker that was unregistered, so such a broker gets no approval either.
   shutdownWaitMs: (view, { id, registered }) => (registered && reachesController(view, id) ? 0 : maxShutdownMs),
@@ -133,17 +135,18 @@ function controlledShutdown(turn: Turn, node: ClusterNode): void {
   const isControlled = brokerSetting(turn, node, 'controlled.shutdown.enable');
   if (!isControlled || !isConsideredAlive(node) || !node.incarnationRegistered || !reachesController(turn, node.id))
     return;
+  const reason: ReplicaReason = { kind: 'stopped', brokers: [node.id] };
   if (leadsAnyPartition(turn, node.id)) {
     turn.emit({ type: 'BrokerRegistrationChangeRecord', brokerId: node.id, fenced: false, inControlledShutdown: true });
-    removeFromIsrs(turn, node.id);
+    removeFromIsrs(turn, node.id, reason);
   }
-  fence(turn, node);
+  fence(turn, node, reason);
 }
 
 /** ReplicationControlManager.handleBrokerFenced. */
-function fence(turn: Turn, node: ClusterNode): void {
+function fence(turn: Turn, node: ClusterNode, reason: ReplicaReason): void {
   if (!isConsideredAlive(node)) return;
-  removeFromIsrs(turn, node.id);
+  removeFromIsrs(turn, node.id, reason);
   turn.emit({ type: 'BrokerRegistrationChangeRecord', brokerId: node.id, fenced: true });
 }
 
@@ -152,7 +155,7 @@ function fence(turn: Turn, node: ClusterNode): void {
  * the broker in their ELR, and removes its registration. A running process is not notified.
  */
 function removeRegistration(turn: Turn, node: ClusterNode): void {
-  removeFromIsrs(turn, node.id);
+  removeFromIsrs(turn, node.id, { kind: 'unregistered', brokers: [node.id] });
   updateElrsOf(turn, node.id);
   turn.emit({ type: 'UnregisterBrokerRecord', brokerId: node.id });
 }

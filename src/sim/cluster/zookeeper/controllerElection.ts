@@ -17,7 +17,8 @@ export function electController(turn: Turn, resigningId?: number): void {
   candidates.sort(
     (a, b) => Number(a.id === resigningId) - Number(b.id === resigningId) || b.brokerEpoch - a.brokerEpoch,
   );
-  if (candidates[0]) becomeController(turn, candidates[0].id);
+  const candidateIds = candidates.map(({ id }) => id).sort((a, b) => a - b);
+  if (candidates[0]) becomeController(turn, candidates[0].id, candidateIds);
   else
     turn.emit({
       type: 'ControllerChangeRecord',
@@ -31,13 +32,15 @@ export function electController(turn: Turn, resigningId?: number): void {
  * A broker becomes controller (KafkaController.onControllerFailover). The epoch grows. Replicas of dead brokers go
  * offline, then partitions without a live leader get one: the replica state machine runs before the partition state
  * machine.
+ * @param candidates the brokers that have tried to create /controller
  */
-export function becomeController(turn: Turn, brokerId: number): void {
+export function becomeController(turn: Turn, brokerId: number, candidates: readonly number[]): void {
   turn.emit({
     type: 'ControllerChangeRecord',
     controllerId: brokerId,
     epoch: turn.activeController().epoch + 1,
     sinceMs: turn.nowMs,
+    reasons: [{ kind: 'controller-race', candidates }],
   });
   // If a user has removed a topic's znode under /admin/delete_topics, the new controller does not know of the deletion.
   // A record with `mark: 'missed'` cancels the deletion.

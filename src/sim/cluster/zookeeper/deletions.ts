@@ -37,6 +37,6 @@ function takeOffline(turn: Turn, stateWriter: PartitionWriter, partition: Partit
   for (const id of [...partition.replicas].sort((a, b) => a - b)) {
     const current = turn.partitionById(partition.topicId, partition.partition)!;
     const isAlreadyOffline = current.isr.length === 1 && current.leader === noLeader;
-    if (isOnline(id) && !isAlreadyOffline) stateWriter.removeFromIsr(current, id);
+    if (isOnline(id) && !isAlreadyOffline) stateWriter.removeFromIsr(current, id, 'topic-deleted');
   }
 }

@@ -67,7 +67,8 @@ export function takeOver(turn: Turn, controllerId: number): void {
   // LeaderChangeMessage, and the records copied from ZooKeeper. Count them before the phase changes.
   const unlisted = unstoredRecordCount(quorumLeader, turn.nowMs) + 1 + countRecordsToCopy(turn);
   const epoch = turn.activeController().epoch + 1;
-  turn.emit({ type: 'ControllerChangeRecord', controllerId, epoch, sinceMs: turn.nowMs, unlisted });
+  const reasons = [{ kind: 'migration' }] as const;
+  turn.emit({ type: 'ControllerChangeRecord', controllerId, epoch, sinceMs: turn.nowMs, unlisted, reasons });
   enterPhase(turn, 'dual-write');
 }
 

@@ -3,8 +3,10 @@ import type { Partition } from '../../model/cluster';
 import type { ReplicaRole } from '../../model/clusterState';
 import { uncleanElectionEnabled } from '../../model/effectiveConfig';
 import { aliveBrokerIds, collectLaggingFollowers } from '../../model/liveness';
+import type { Reason } from '../../model/reasons';
 import type { Turn } from '../../model/turn';
 import {
+  asRequested,
   electInZooKeeper,
   electPreferredInZooKeeper,
   type IsOnline,
@@ -13,6 +15,7 @@ import {
 import { removeReplicaInZooKeeper } from '../../rules/isr';
 import { changeByZooKeeperController } from '../../rules/partitionChange';
 import { isReportedOffline } from '../fullDisks';
+import { absenceReason, electionReasons } from '../turnReasons';
 
 /** Writes the decisions of the controller in ZooKeeper mode. An election returns false if it fails. */
 export interface PartitionWriter {
@@ -21,16 +24,22 @@ export interface PartitionWriter {
   onlineIn(partition: Partition): IsOnline;
   /** Writes a decision in a new leader epoch. Returns false if there is no decision. */
   write(partition: Partition, change: LeaderAndIsrChange | undefined): boolean;
-  /** @param allowsUnclean default: the topic's unclean.leader.election.enable */
-  electOnline(partition: Partition, allowsUnclean?: boolean): boolean;
+  /** The topic's unclean.leader.election.enable decides whether the election may be unclean. */
+  electOnline(partition: Partition): boolean;
+  /** A client asks for an unclean election. */
+  electUnclean(partition: Partition): boolean;
   electPreferred(partition: Partition): boolean;
-  removeFromIsr(partition: Partition, brokerId: number): void;
+  /** @param kind default: the reason for which the replica is offline */
+  removeFromIsr(partition: Partition, brokerId: number, kind?: 'reassigned' | 'topic-deleted'): void;
   /** Visits the partitions in which the broker has this role, except those of topics that wait for deletion. */
   forEachOn(brokerId: number, role: ReplicaRole, visit: (partition: Partition) => void): void;
 }
 
-/** Creates a writer. It reads only once which brokers are alive and which topics wait for deletion. */
-export function partitionWriter(turn: Turn): PartitionWriter {
+/**
+ * Creates a writer. It reads only once which brokers are alive and which topics wait for deletion.
+ * @param stoppingId a broker in a controlled shutdown, which is still alive
+ */
+export function partitionWriter(turn: Turn, stoppingId?: number): PartitionWriter {
   const alive = aliveBrokerIds(turn);
   const { epoch } = turn.activeController();
   const deletingTopics = new Set(turn.deletingTopics().map(({ key }) => key));
@@ -40,7 +49,24 @@ export function partitionWriter(turn: Turn): PartitionWriter {
     onlineIn(partition)(id) &&
     (partition.replicas.includes(id) || !hasOldEffect(turn, 'electionIgnoresIsrMemberWithoutReplica'));
   const hasRecoveryState = turn.profile.znodes.hasLeaderRecoveryState;
+  const absences = new Map<number, readonly Reason[]>();
+  const absenceOf = (id: number): readonly Reason[] => {
+    if (!absences.has(id))
+      absences.set(id, [id === stoppingId ? { kind: 'stopped', brokers: [id] } : absenceReason(turn, id)]);
+    return absences.get(id)!;
+  };
   const write: PartitionWriter['write'] = (partition, change) => {
+    if (!change?.reason) return writeWith(partition, change, []);
+    // An election also removes the offline replicas from the ISR.
+    const { isr = partition.isr } = change;
+    const absent = partition.isr.filter((id) => !isr.includes(id)).flatMap(absenceOf);
+    return writeWith(partition, change, [...electionReasons(turn, change.reason), ...absent]);
+  };
+  const writeWith = (
+    partition: Partition,
+    change: LeaderAndIsrChange | undefined,
+    reasons: readonly Reason[],
+  ): boolean => {
     if (!change) return false;
     // Live followers outside the new ISR start to catch up when the turn ends.
     collectLaggingFollowers(
@@ -50,17 +76,24 @@ export function partitionWriter(turn: Turn): PartitionWriter {
       partition.replicas,
       change.isr ?? partition.isr,
     );
-    turn.emit(changeByZooKeeperController(partition, change, epoch, hasRecoveryState), /* before */ partition);
+    turn.emit(changeByZooKeeperController(partition, change, epoch, hasRecoveryState, reasons), /* before */ partition);
     return true;
   };
   return {
     alive,
     onlineIn,
     write,
-    electOnline: (partition, allowsUnclean = uncleanElectionEnabled(turn, partition.topic)) =>
-      write(partition, electInZooKeeper(partition, countsIn(partition), allowsUnclean)),
+    electOnline: (partition) =>
+      write(partition, electInZooKeeper(partition, countsIn(partition), uncleanElectionEnabled(turn, partition.topic))),
+    electUnclean(partition) {
+      const change = electInZooKeeper(partition, countsIn(partition), /* allowsUnclean */ true);
+      return write(partition, change?.reason && { ...change, reason: asRequested(change.reason) });
+    },
     electPreferred: (partition) => write(partition, electPreferredInZooKeeper(partition, onlineIn(partition))),
-    removeFromIsr: (partition, brokerId) => write(partition, removeReplicaInZooKeeper(partition, brokerId)),
+    removeFromIsr(partition, brokerId, kind) {
+      const reasons = kind ? [{ kind, brokers: [brokerId] }] : absenceOf(brokerId);
+      writeWith(partition, removeReplicaInZooKeeper(partition, brokerId), reasons);
+    },
     forEachOn(brokerId, role, visit) {
       for (const page of turn.partitionsOnBroker(brokerId, role))
         for (const partition of page) if (!deletingTopics.has(partition.topicKey)) visit(partition);

@@ -31,6 +31,7 @@ const firstBalanceDelayMs = 2000;
 export const zooKeeperPartitions: PartitionControl = {
   allowsPartitionWithoutReplicas: true,
   tracksReplicaDirs: false,
+  checksBalanceAfterElection: true,
   createPartitions(turn, topic, assignments) {
     const existingTopic = turn.topic(topic.name);
     const before = existingTopic ? turn.partitions(existingTopic) : [];
@@ -52,7 +53,7 @@ export const zooKeeperPartitions: PartitionControl = {
       if (stateWriter.electPreferred(partition)) return undefined;
       return failure('PREFERRED_LEADER_NOT_AVAILABLE', messages.preferredLeaderUnavailable(topic, partitionId));
     }
-    if (stateWriter.electOnline(partition, /* allowsUnclean */ true)) return undefined;
+    if (stateWriter.electUnclean(partition)) return undefined;
     return failure('ELIGIBLE_LEADERS_NOT_AVAILABLE', messages.eligibleLeadersUnavailable(topic, partitionId));
   },
 
@@ -78,10 +79,10 @@ export const zooKeeperPartitions: PartitionControl = {
   isrWriter(turn) {
     const { epoch } = turn.activeController();
     let hasResumedDeletions = false;
-    return (partition, isr) => {
+    return (partition, isr, reasons) => {
       // An earlier write may have completed a reassignment, and with it the deletion of this topic.
       if (hasResumedDeletions && !turn.topic(partition.topic)) return;
-      turn.emit(changeByZooKeeperLeader(partition, isr, epoch), /* before */ partition);
+      turn.emit(changeByZooKeeperLeader(partition, isr, epoch, reasons), /* before */ partition);
       const changed = { ...partition, isr };
       if (!isBeingReassigned(changed) || !areTargetReplicasInSync(changed)) return;
       advanceReassignment(turn, partitionWriter(turn), changed, /* assignment */ changed);

@@ -81,7 +81,7 @@ export function advanceReassignment(
   if (!isSameAssignment(partition, assignment)) {
     writeAssignment(turn, partition, assignment);
     for (const id of partition.replicas)
-      if (!assignment.replicas.includes(id)) stateWriter.removeFromIsr(current(), id);
+      if (!assignment.replicas.includes(id)) stateWriter.removeFromIsr(current(), id, 'reassigned');
   }
   if (!areTargetReplicasInSync(current())) {
     // An empty change only starts a new leader epoch.
@@ -91,7 +91,7 @@ export function advanceReassignment(
   const target = targetReplicas(assignment);
   const completed = current();
   stateWriter.write(completed, electForReassignmentInZooKeeper(completed, target, stateWriter.onlineIn(completed)));
-  for (const id of assignment.removingReplicas) stateWriter.removeFromIsr(current(), id);
+  for (const id of assignment.removingReplicas) stateWriter.removeFromIsr(current(), id, 'reassigned');
   writeAssignment(turn, current(), { replicas: target, addingReplicas: [], removingReplicas: [] });
   dropReassignments(
     turn,

@@ -40,7 +40,7 @@ export const zooKeeperSessions: SessionControl = {
   open(turn, broker) {
     const brokerEpoch = zxidOf(turn.nextOffset());
     turn.emit({ type: 'RegisterBrokerRecord', brokerId: broker.id, brokerEpoch, fenced: false });
-    if (turn.activeController().id === noLeader) becomeController(turn, broker.id);
+    if (turn.activeController().id === noLeader) becomeController(turn, broker.id, [broker.id]);
     beginEpochsAfterLoss(turn, broker.id);
     if (!turn.controller.isAvailable(turn)) return;
     electForOfflinePartitions(turn);
@@ -169,7 +169,7 @@ export function finishShutdowns(turn: Turn, sinceMs: number): void {
 
 /** Controlled shutdown: leaders move to other brokers, then the broker leaves the ISRs. */
 function controlledShutdown(turn: Turn, broker: ClusterNode): void {
-  const stateWriter = partitionWriter(turn);
+  const stateWriter = partitionWriter(turn, /* stoppingId */ broker.id);
   stateWriter.forEachOn(broker.id, 'in-sync', (partition) => {
     if (partition.replicas.length === 1) return;
     if (partition.leader === broker.id) {
