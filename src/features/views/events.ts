@@ -2,6 +2,7 @@ import { Tail } from '../../base/tail';
 import { printEnvelope } from '../../base/text/envelope';
 import { english } from '../../base/text/phrase';
 import type { StoredCluster } from '../../sim/model/storedCluster';
+import { reasonSentences } from '../../sim/story/reasonText';
 import { optionalSelection, type SelectionOptions } from '../common/command/arguments/selection';
 import type { CliContext } from '../common/command/context';
 import { type Canvas, terminalCanvas } from '../common/command/printing/canvas';
@@ -19,6 +20,8 @@ export interface EventsOptions extends FormatOption, SelectionOptions {
   readonly problems?: boolean;
 }
 
+const withReasons = { showsReasons: true } as const;
+
 /** `kafka-lab events` */
 export async function printEvents(context: CliContext, options: EventsOptions): Promise<void> {
   const canvas = await terminalCanvas(context);
@@ -27,15 +30,24 @@ export async function printEvents(context: CliContext, options: EventsOptions): 
     const selection = optionalSelection(view, options, () => view.events.topics());
     const translate = format === 'json' ? english : canvas.translate;
     const events = selectedEvents(view, { selection, all, last, problems }, translate);
-    if (format === 'json') return printEnvelope(context.print, 'events', events);
+    if (format === 'json') return printEnvelope(context.print, 'events', withReasonTexts(events));
     const shown = withTimerPlans(view, events, canvas);
     if (oneline) {
       for (const event of shown) printCode(context, eventLine(event, canvas));
       return;
     }
     const isWhole = all || last !== undefined || !Number.isFinite(freeRows(context));
-    for (const line of isWhole ? eventLines(shown, canvas) : lastScreen(context, shown, canvas)) context.out(line);
+    for (const line of isWhole ? eventLines(shown, canvas, withReasons) : lastScreen(context, shown, canvas))
+      context.out(line);
   });
+}
+
+/** A program gets the kinds and facts in `reasons`, and all their sentences in `reason`. */
+function* withReasonTexts(events: Iterable<EventOverview>): Iterable<EventOverview & { readonly reason?: string }> {
+  for (const event of events) {
+    const { reasons } = event;
+    yield reasons ? { ...event, reason: reasonSentences(reasons, 'obvious').map(english).join(' ') } : event;
+  }
 }
 
 function* withTimerPlans(
@@ -62,6 +74,6 @@ function lastScreen(context: CliContext, events: Iterable<EventOverview>, canvas
     ...(shownCount < count
       ? [paint.faint(translate(['Events left out: {0}. See all: {1}', count - shownCount, command]))]
       : []),
-    ...eventLines(latest(shownCount), canvas),
+    ...eventLines(latest(shownCount), canvas, withReasons),
   ]);
 }

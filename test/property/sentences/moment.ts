@@ -63,6 +63,8 @@ export interface Event {
   readonly subject: string;
   readonly what: string;
   readonly why: string;
+  readonly cause;
+  readonly reasons?;
   readonly isr?: readonly number[];
   readonly count: number;
 }

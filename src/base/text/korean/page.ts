@@ -123,7 +123,7 @@ export const pageSentences = {
   'The producer, and the answer to its last write.': '프로듀서와 마지막 쓰기의 응답입니다.',
   'The group {0} commits offset {1}. Its next read begins there.':
     '그룹 {0}{이/가} 오프셋 {1}{을/를} 커밋합니다. 다음에는 여기부터 읽습니다.',
-  '{0} It has every acknowledged record.': '{0} 성공 응답을 받은 레코드는 모두 새 리더에 있습니다.',
+  '{0} No acknowledged record is lost.': '{0} 성공 응답을 받은 레코드는 모두 새 리더에 있습니다.',
   'With acks=all, the producer waits until broker {0} leaves the ISR.':
     'acks=all이므로 프로듀서는 브로커 {0}{이/가} ISR에서 빠질 때까지 기다립니다.',
   'Acknowledged (acks=1), but the high watermark waits for {0}.':
@@ -147,8 +147,11 @@ export const pageSentences = {
     'ISR 전체에 {0}{이/가} 복제되어 하이 워터마크가 {1}{으로/로} 올라갑니다. 커밋되었습니다.',
   'The producer gets its acknowledgement, because the whole ISR has the write (acks=all).':
     'ISR 전체에 복제되었으므로 프로듀서가 성공 응답을 받습니다(acks=all).',
-  "Broker {0} truncates its log at offset {1}, where it differs from the leader's. It removes {2}.":
-    '브로커 {0}{이/가} 리더의 로그와 달라지는 오프셋 {1}부터 로그를 잘라 냅니다. 삭제: {2}',
+  'Broker {0} truncates its log at offset {1}, and removes {2}.':
+    '브로커 {0}{이/가} 오프셋 {1}부터 로그를 잘라 냅니다(삭제: {2}).',
+  'Broker {0} is elected.': '브로커 {0}{이/가} 리더로 선출됩니다.',
+  'An unclean election makes broker {0} the leader.': '언클린 선출로 브로커 {0}{이/가} 리더가 됩니다.',
+  'The high watermark moves to {0}.': '하이 워터마크가 {0}{으로/로} 올라갑니다.',
   'Broker {0} has lost power. Its disk ends at offset {1}, so it loses {2}.':
     '브로커 {0}의 전원이 꺼져, 디스크에 기록되지 않은 오프셋 {1}부터 사라집니다: {2}',
   'The power failure has removed the records that were only in the memory of {0}.':
@@ -170,17 +173,6 @@ export const pageSentences = {
   'The leader refuses a write with acks=all. It needs {0} replicas in the ISR, but has {1}.':
     '리더가 acks=all 쓰기를 거부합니다. ISR에 레플리카 {0}개가 필요한데 {1}개뿐입니다.',
   'The leader refuses a write: {0}.': '리더가 쓰기를 거부합니다: {0}.',
-  'The controller elects broker {0} from the ISR as the new leader.':
-    '컨트롤러가 ISR에 있던 브로커 {0}{을/를} 새 리더로 선출합니다.',
-  'The controller elects broker {0} from the eligible leader replicas (ELR) as the new leader.':
-    '컨트롤러가 ELR에 있던 브로커 {0}{을/를} 새 리더로 선출합니다.',
-  'The controller elects broker {0} as the new leader.': '컨트롤러가 브로커 {0}{을/를} 새 리더로 선출합니다.',
-  'An unclean election makes broker {0} the leader, although it was not in the ISR.':
-    '언클린 선출로 ISR에 없던 브로커 {0}{이/가} 리더가 됩니다.',
-  'No replica was safe: the ISR and the ELR were empty. So the last leader, broker {0}, wins an unclean election.':
-    'ISR과 ELR이 모두 비어 안전한 레플리카가 없습니다. 그래서 마지막 리더였던 브로커 {0}{이/가} 언클린 선출로 리더가 됩니다.',
-  'No member of the ISR was available, so unclean.leader.election.enable lets broker {0} become the leader.':
-    'ISR에 쓸 수 있는 브로커가 없어, unclean.leader.election.enable 설정에 따라 브로커 {0}{이/가} 리더가 됩니다.',
   'Brokers {0} leave the ISR. The ISR is now {1}.': '브로커 {0}{이/가} ISR에서 빠집니다. 현재 ISR: {1}',
   'Broker {0} no longer leads, and no other replica may take over. The partition is offline.':
     '브로커 {0}{이/가} 리더에서 물러났고 이어받을 수 있는 레플리카가 없습니다. 파티션은 오프라인입니다.',
@@ -189,8 +181,6 @@ export const pageSentences = {
     '브로커 {0}{이/가} 리더를 따라잡아 ISR에 들어갑니다. 현재 ISR: {1}',
   '{0} Likewise in one other partition.': '{0} 다른 파티션 하나도 마찬가지입니다.',
   '{0} Likewise in {1} other partitions.': '{0} 다른 파티션 {1}개도 마찬가지입니다.',
-  'The controller elects broker {0}, the preferred leader. It is first in the list of replicas.':
-    '컨트롤러가 레플리카 목록의 첫 번째인 선호 리더, 브로커 {0}{을/를} 선출합니다.',
   'Broker {0} is back in the ISR. It is the first replica of {1}, but broker {2} still leads.':
     '브로커 {0}{이/가} ISR에 돌아왔습니다. {1}의 첫 번째 레플리카이지만, 리더는 여전히 브로커 {2}입니다.',
   '{0} has a leader again: broker {1}. The others in the ISR have copied its log.':

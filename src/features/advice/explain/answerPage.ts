@@ -29,6 +29,7 @@ import {
 } from './diagnosis/diagnosisPage';
 import { pendingNotes } from './diagnosis/pendingNotes';
 import { isOutage } from './diagnosis/troubles';
+import type { LeaderReasonBlock } from './partition/leaderReason';
 import { startRiskNotes } from './partition/startRisks';
 import type { ExplainPrinter } from './printer';
 import { blockIndent } from './printer';
@@ -44,6 +45,7 @@ export interface Answer {
   /** What follows the first line if nothing fails: some facts, and the drawing of a partition. */
   readonly calmFacts?: readonly Phrase[];
   readonly calmPartition?: Partition | undefined;
+  readonly leaderReason?: LeaderReasonBlock | undefined;
   /** The partitions that the user has asked about. */
   readonly partitions: readonly Partition[];
   readonly notes: readonly Phrase[];
@@ -59,6 +61,7 @@ export interface Answer {
 interface Detail {
   readonly groupsRows: boolean;
   readonly showsDrawing: boolean;
+  readonly showsLeaderReason: boolean;
   readonly noteCount: number;
   readonly showsLongFixes: boolean;
   readonly showsOtherPartitions: boolean;
@@ -69,6 +72,7 @@ interface Detail {
 const usualDetail: Detail = {
   groupsRows: false,
   showsDrawing: true,
+  showsLeaderReason: true,
   noteCount: 3,
   showsLongFixes: true,
   showsOtherPartitions: true,
@@ -78,6 +82,7 @@ const usualDetail: Detail = {
 
 /** What a long answer gives up, in this order. The first line, the forecast, an obstacle and a loss always stay. */
 const cuts: readonly Partial<Detail>[] = [
+  { showsLeaderReason: false },
   { showsLongFixes: false },
   { noteCount: 1 },
   { groupsRows: true },
@@ -103,7 +108,7 @@ function blockedTransactions(view: StoredCluster): readonly Phrase[] {
 
 /** @param isWhole the answer has all fixes and notes, and the caller adds the details below it */
 export function printAnswer(printer: ExplainPrinter, view: StoredCluster, answer: Answer, isWhole: boolean): void {
-  const { description, displaced, printAdvice, more } = answer;
+  const { description, displaced, leaderReason, printAdvice, more } = answer;
   const { headline } = description;
   const [first, ...others] = joinedDiagnoses(answer.diagnoses);
   const drawn = first ? partitionOf(view, first) : answer.calmPartition;
@@ -148,6 +153,10 @@ export function printAnswer(printer: ExplainPrinter, view: StoredCluster, answer
         namesSubject: isOneOfMany ? !showsDrawing : opening.length > 0 && !showsOpening,
       });
     } else printForecast(page, forecast);
+    if (leaderReason && detail.showsLeaderReason) {
+      page.beginBlock(leaderReason.title);
+      for (const sentence of leaderReason.sentences) page.printText(sentence, blockIndent);
+    }
     if (explainsLeaders && headline.says !== 'displaced') {
       page.beginBlock();
       page.printPainted(displacedText(displaced), 'warning');

@@ -1,6 +1,7 @@
 import type { TopicPartition } from '../../../base/protocol/topicPartition';
 import type { Paint } from '../../../base/text/paint';
 import type { Phrase } from '../../../base/text/phrase';
+import type { Reason } from '../../../sim/model/reasons';
 
 /** One sentence of a report, or a few that belong together. */
 export interface Finding {
@@ -11,6 +12,10 @@ export interface Finding {
   readonly beginsWithName?: boolean;
   /** Set if the text is about this partition alone. */
   readonly partition?: TopicPartition;
+  /** The nodes that the text is about. */
+  readonly nodeIds?: readonly number[];
+  /** Why this has happened. The report adds their sentences if it has room. */
+  readonly reasons?: readonly Reason[] | undefined;
 }
 
 /** Joins sentences, and leaves out those that do not apply. */

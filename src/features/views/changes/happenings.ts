@@ -44,12 +44,12 @@ function isWait(view: StoredCluster, offset: number): boolean {
   return entry?.record.type === 'ScheduledActionRecord' && entry.record.state === 'pending';
 }
 
-function findingOf(view: StoredCluster, { first: { subject, what }, count }: EventGroup): Finding {
+function findingOf(view: StoredCluster, { first: { subject, what, reasons }, count }: EventGroup): Finding {
   const event = verbatim(`${subject}: ${what}`);
   const text: Phrase = count === 1 ? event : ['{0} similar events, such as {1}', count, event];
   const partition = parsePartitionName(subject);
   const beginsWithName = partition !== undefined || view.topic(subject) !== undefined;
-  return { text: ['{0}.', text], beginsWithName, ...(partition && count === 1 && { partition }) };
+  return { text: ['{0}.', text], beginsWithName, reasons, ...(partition && count === 1 && { partition }) };
 }
 
 const processesOf = ({ nodes }: ClusterState): string =>

@@ -91,7 +91,7 @@ export function nodeFindings(
     const namesAddresses: boolean = !hasNamedAddresses && outages.includes(change) && nodes.some(isBroker);
     hasNamedAddresses ||= namesAddresses;
     const fact: Phrase = [nodes.length === 1 ? forOne : forSeveral, nodesPhrase(nodes)];
-    findings.push({ text: sentences(fact, namesAddresses && addressAdvice(view)) });
+    findings.push({ text: sentences(fact, namesAddresses && addressAdvice(view)), nodeIds: nodes.map(({ id }) => id) });
   }
   if (after.isZooKeeperOff && !before.isZooKeeperOff) findings.push({ text: ['ZooKeeper has stopped.'] });
   if (before.isZooKeeperOff && !isZooKeeperStopped(view)) findings.push({ text: ['ZooKeeper is running again.'] });

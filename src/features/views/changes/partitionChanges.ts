@@ -8,7 +8,7 @@ import { isInternalTopic } from '../../../sim/model/topicNames';
 import type { ClusterView } from '../../../sim/model/turn';
 
 /** A report has a sentence for each of this many changed partitions. It counts more. */
-const maxNamedPartitions = 3;
+export const maxNamedPartitions = 3;
 /** A row has no room for more names. */
 const maxListedPartitions = 10;
 /** The room for names in a row of 80 columns, beside the start of its sentence and the number of the others. */

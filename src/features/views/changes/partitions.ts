@@ -1,6 +1,8 @@
 import type { Phrase } from '../../../base/text/phrase';
 import { noLeader } from '../../../sim/model/cluster';
+import { isConsideredAlive } from '../../../sim/model/liveness';
 import type { ClusterView } from '../../../sim/model/turn';
+import { brokersPhrase } from '../../../sim/story/basicEvents';
 import { explainCommand } from '../../common/command/hints/suggestedCommand';
 import { effectReader, fails } from '../description/effect';
 import { type Finding, sentences } from './finding';
@@ -69,6 +71,13 @@ function namedFindings(
     : ['broker {0} leads now.', after.leader];
   const tellsIsr =
     after.refusesWrites || (!isAllInSync && after.replicas.length > 1 && (hasNewIsr(group) || after.lacksReplicas));
+  // The report has named a broker that has failed, but not one that has only fallen behind.
+  const hasSession = (id: number): boolean => view.nodes().some((node) => node.id === id && isConsideredAlive(node));
+  const leavers = before.isr.filter((id) => !after.isr.includes(id) && after.replicas.includes(id) && hasSession(id));
+  const leaving: Phrase = [
+    leavers.length === 1 ? '{0} has left the ISR.' : '{0} have left the ISR.',
+    brokersPhrase(leavers),
+  ];
   const findings: Finding[] = [];
   for (const number of group.numbers) {
     const name = `${topic}-${number}`;
@@ -83,7 +92,7 @@ function namedFindings(
     const effect = effectReader(view)(partition);
     const hasRecovered = (before.hasNoLeader || before.refusesWrites) && !fails(effect);
     const facts: readonly (Phrase | false)[] = [
-      hasNewLeader(group) && election,
+      hasNewLeader(group) ? election : leavers.length > 0 && leaving,
       tellsIsr && [isrSentence, after.isr.length, after.replicas.length],
       hasNewReplicas(group) && ['The replicas are {0} now.', after.replicas.join()],
       after.refusesWrites && ['Writes with acks=all fail: they need {0}.', after.minIsr],

@@ -1,8 +1,8 @@
-import { partitionText } from '../../../base/protocol/topicPartition';
 import type { Phrase } from '../../../base/text/phrase';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
+import { linesWithDetails } from './details';
 import { downtimesSince } from './downtimes';
-import { type Drawing, drawings } from './drawings';
+import { drawings } from './drawings';
 import type { Finding } from './finding';
 import { clockFindings, eventFindings } from './happenings';
 import { leaderSummary, preferredLeaderFindings } from './leaders';
@@ -12,6 +12,7 @@ import { controllerFindings, nodeFindings } from './nodes';
 import { isCounted, partitionChanges } from './partitionChanges';
 import { partitionFindings } from './partitions';
 import { pendingFindings } from './pending';
+import { ReportReasons } from './reasons';
 import { findingLines, type ReportCanvas, reportSize } from './reportCanvas';
 import { settingFindings } from './settings';
 import { type ClusterState, hasContinued } from './states';
@@ -48,17 +49,23 @@ export function reportLines(view: StoredCluster, difference: Difference, canvas:
   const losses = single(difference.losses);
   const isContinued = hasContinued(view, before);
   const downtimes = isContinued ? downtimesSince(view, before) : [];
-  const nodes = single(nodeFindings(view, before, after, downtimes));
+  // After `undo`, no rule has decided the differences.
+  const why = isContinued ? new ReportReasons(view, before, changes.ofUsers) : undefined;
+  const changedNodes = nodeFindings(view, before, after, downtimes);
+  const nodes = single(why?.forNodes(changedNodes) ?? changedNodes);
+  const withReasons = (findings: readonly Finding[]) => why?.forPartitions(findings, nodes.flat()) ?? findings;
   const events = single(eventFindings(view, before, canvas));
-  const controller = single(controllerFindings(view, before, after));
+  const newController = controllerFindings(view, before, after);
+  const controller = single(why?.forController(newController) ?? newController);
   const settings = single(settingFindings(view, before));
   const mayHavePassed =
     isContinued && (!hasSamePartitions || downtimes.some(({ untilMs }) => Number.isFinite(untilMs)));
   const meanwhile = single(mayHavePassed ? meanwhileFindings(view, before, downtimes) : []);
-  let partitions = single(partitionFindings(view, changes));
+  let partitions = single(withReasons(partitionFindings(view, changes)));
   const isAlone = [losses, nodes, events, controller, settings, meanwhile, partitions].flat().length === 0;
   if (isAlone && canvas.followsTool) return [];
   const clock = single(canvas.followsTool ? [] : clockFindings(before, after, isAlone));
+  const watermarks = single(why?.watermarkFindings(after) ?? []);
   const withWarning = (findings: readonly Finding[]): Block => {
     const text = warningFor(findings.map((each) => each.text));
     return text ? [...findings, { text, tone: 'warning' }] : findings;
@@ -71,28 +78,28 @@ export function reportLines(view: StoredCluster, difference: Difference, canvas:
     ...new Set([
       ...[...losses, ...[...partitions, ...settings, ...meanwhile].filter(isBad), ...nodes, ...events.slice(0, 1)],
       ...[...pending, ...controller, ...partitions, ...settings, ...meanwhile, ...leftovers, ...events, ...clock],
-      ...preferred,
+      ...[...preferred, ...watermarks],
     ]),
   ];
   if (rowCount(byImportance().flat(), canvas) > canvas.rows)
-    partitions = single(partitionFindings(view, changes, leaderSummary));
+    partitions = single(withReasons(partitionFindings(view, changes, leaderSummary)));
   const kept = blocksThatFit(byImportance(), canvas);
   const keptOf = (...sections: readonly (readonly Block[])[]): readonly Finding[] =>
     sections.flat().flatMap((block) => (kept.has(block) ? block : []));
-  const changeFindings = keptOf(losses, clock, nodes, events, controller, meanwhile, settings, partitions);
-  const laterFindings = [...keptOf(pending, leftovers, preferred)];
   const hasMore = [nodes, events, meanwhile, partitions].flat().some((block) => !kept.has(block));
-  if (hasMore) laterFindings.push(moreFinding);
-
-  const linesWith = (drawn: readonly Drawing[]): readonly string[] => [
-    ...withDrawingsBelow(changeFindings, drawn, canvas),
-    ...laterFindings.flatMap((finding) => findingLines(finding, canvas)),
-  ];
-  const drawn = [...drawings(view, difference, changes.ofUsers, canvas)];
-  while (drawn.length > 0 && linesWith(drawn).length > canvas.rows) drawn.pop();
-  const lines = linesWith(drawn);
-  const offersList = isCounted(changes.ofUsers) && partitions.some(isBad) && !hasMore && lines.length < canvas.rows;
-  return offersList ? [...lines, ...findingLines(listingFinding, canvas)] : lines;
+  const drawn = drawings(view, difference, changes.ofUsers, canvas);
+  const hasNumbers = isCounted(changes.ofUsers);
+  return linesWithDetails(
+    {
+      changes: keptOf(losses, clock, nodes, events, controller, meanwhile, settings, partitions, watermarks),
+      example: why && hasNumbers ? withReasons(why.example(drawn[0]?.name))[0] : undefined,
+      later: [...keptOf(pending, leftovers, preferred), ...(hasMore ? [moreFinding] : [])],
+      reminders: keptOf(leftovers).filter(({ tone }) => tone === 'faint'),
+      pointer: hasNumbers && partitions.some(isBad) && !hasMore ? listingFinding : undefined,
+      drawings: drawn,
+    },
+    canvas,
+  );
 }
 
 /** A narrow window gets more rows, and not fewer facts. */
@@ -113,20 +120,4 @@ function blocksThatFit(blocks: readonly Block[], canvas: ReportCanvas): Readonly
     kept.add(block);
   }
   return kept;
-}
-
-/** Each drawing follows the last sentence about its partition. Without one, it follows the partition's name. */
-function* withDrawingsBelow(
-  findings: readonly Finding[],
-  drawn: readonly Drawing[],
-  canvas: ReportCanvas,
-): Iterable<string> {
-  const sentenceOf = ({ name }: Drawing) =>
-    findings.findLast(({ partition }) => partition && partitionText(partition) === name);
-  for (const finding of findings) {
-    yield* findingLines(finding, canvas);
-    yield* drawn.find((each) => sentenceOf(each) === finding)?.rows ?? [];
-  }
-  for (const { name, rows } of drawn.filter((each) => !sentenceOf(each)))
-    yield* [...findingLines({ text: `${name}:`, beginsWithName: true }, canvas), ...rows];
 }

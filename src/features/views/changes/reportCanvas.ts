@@ -26,6 +26,11 @@ export function findingLines({ text, tone, beginsWithName }: Finding, canvas: Re
 /** It differs from that of a drawing, which may follow. */
 const indent = '  ';
 
+/** The rows of a text that continues the finding above it. */
+export function indentedRows(text: string, columns: number): readonly string[] {
+  return rowsOf(indent + text, columns);
+}
+
 /** A line breaks between its sentences if that takes no further row. */
 function rowsOf(line: string, columns: number): readonly string[] {
   const [first = '', ...others] = line.split(/(?<=\.) /);

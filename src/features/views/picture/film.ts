@@ -166,7 +166,7 @@ export class Film {
       const hasOnlyOffsets = offset < firstDetailedOffset;
       const moment = this.staleLeaders.addTo(sceneOf(past.view, { ...scope, replay, hasOnlyOffsets }), past.view);
       const { partitions: scenePartitions, ...scene } = this.withExits(moment);
-      const beats = this.steps?.finish(moment, past.view) ?? [];
+      const beats = this.steps?.finish(moment) ?? [];
       const events = (this.events.get(cause.id) ?? [])
         .map((group) => eventOverview(group, this.translate))
         .map((event) => withTimerPlan(view, event, this.translate));

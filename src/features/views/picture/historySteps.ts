@@ -1,6 +1,8 @@
 import { noLeader } from '../../../sim/model/cluster';
 import { missedLeader } from '../../../sim/model/ledger';
+import { type Reason, reasonsAbout } from '../../../sim/model/reasons';
 import type { ClusterRecord, RecordOf } from '../../../sim/model/records';
+import { reasonSentences } from '../../../sim/story/reasonText';
 import type { ScenePartition } from './scene';
 import { applyStep, type Beat, isInRange, logOf, nameOf, type Step, withoutRecords } from './step';
 
@@ -92,7 +94,7 @@ function* stepsOfRecord(state: ScenePartition, record: StepRecord): Iterable<Ste
 /** One record has the result of all fetches. A follower truncates before it fetches, and the high watermark follows. */
 function* replicationSteps(
   state: ScenePartition,
-  { logs, truncations = [], lostWithPower = [] }: RecordOf<'ReplicaLogsRecord'>,
+  { logs, truncations = [], lostWithPower = [], reasons = [] }: RecordOf<'ReplicaLogsRecord'>,
 ): Iterable<Step> {
   const partition = nameOf(state);
   // The logs of `kafka-lab init --like` grow without a write. Nothing was fetched then.
@@ -108,6 +110,7 @@ function* replicationSteps(
         broker,
         ...range,
         removed,
+        ...why(reasons.filter((each) => each.kind === 'diverged' && each.broker === broker)),
         ...(lostWithPower.length > 0 && { isPowerFailure: true }),
       };
     }
@@ -119,19 +122,27 @@ function* replicationSteps(
   if (!leaderLog) return;
   const { broker, highWatermark: to } = leaderLog;
   const from = logOf(state, broker).highWatermark;
-  if (from < to && to <= writtenEnd) yield { kind: 'watermark', partition, broker, from, to };
+  if (from < to && to <= writtenEnd)
+    yield { kind: 'watermark', partition, broker, from, to, ...why(reasonsAbout(reasons, 'watermark')) };
+}
+
+/** Most steps are writes and fetches, and a film stays small without an empty list in each. */
+function why(reasons: readonly Reason[]): Pick<Step, 'reason'> {
+  const reason = reasonSentences(reasons, 'detail');
+  return reason.length > 0 ? { reason } : {};
 }
 
 function* leadershipSteps(state: ScenePartition, record: RecordOf<'PartitionChangeRecord'>): Iterable<Step> {
-  const { isr = state.isr, elr = state.elr, leader = state.leader ?? noLeader } = record;
+  const { isr = state.isr, elr = state.elr, leader = state.leader ?? noLeader, reasons = [] } = record;
   const change = { partition: nameOf(state), isr, elr };
   if (leader === (state.leader ?? noLeader)) {
-    for (const broker of state.isr) if (!isr.includes(broker)) yield { kind: 'leave', broker, ...change };
+    for (const broker of state.isr)
+      if (!isr.includes(broker)) yield { kind: 'leave', broker, ...change, ...why(reasonsAbout(reasons, 'isr')) };
     for (const broker of isr) if (!state.isr.includes(broker)) yield { kind: 'join', broker, ...change };
   } else if (leader === noLeader) yield { kind: 'offline', broker: state.leader!, ...change };
   else {
-    const cleanSource = (['isr', 'elr'] as const).find((list) => state[list].includes(leader)) ?? 'other';
-    yield { kind: 'election', broker: leader, source: record.unclean ? 'outside' : cleanSource, ...change };
+    const isUnclean = record.unclean === true;
+    yield { kind: 'election', broker: leader, isUnclean, ...change, ...why(reasonsAbout(reasons, 'leader')) };
   }
 }
 

@@ -1,4 +1,5 @@
 import type { Acks } from '../../../base/protocol/fields';
+import type { Phrase } from '../../../base/text/phrase';
 import type { LogOverview } from '../../common/findings/partitions';
 import type { Scene, ScenePartition, SceneRecord } from './scene';
 
@@ -8,19 +9,16 @@ export interface OffsetRange {
   readonly to: number;
 }
 
-/** Where the controller found a new leader. 'outside' is an unclean election. */
-type ElectionSource = 'isr' | 'elr' | 'outside' | 'other';
-
-/** Why the controller elects uncleanly without being asked: the rule of KIP-966, or unclean.leader.election.enable. */
-export type UncleanReason = 'last-leader' | 'setting';
-
 interface Membership {
   readonly isr: readonly number[];
   readonly elr: readonly number[];
 }
 
-/** One thing that happened to a partition, such as "orders-0". `broker` is the replica that it happened to. */
-export type Step = { readonly partition: string } & (
+/**
+ * One thing that happened to a partition, such as "orders-0". `broker` is the replica that it happened to. `reason` has
+ * the sentences that say why, the most important first.
+ */
+export type Step = { readonly partition: string; readonly reason?: readonly Phrase[] } & (
   | ({ readonly kind: 'write'; readonly broker: number; readonly epoch: number; readonly acks: Acks } & OffsetRange)
   | ({ readonly kind: 'fetch'; readonly broker: number } & OffsetRange)
   /** A fetch that gets no record. `learned` is the follower's new high watermark. Only stepwise replication has it. */
@@ -43,8 +41,7 @@ export type Step = { readonly partition: string } & (
   | ({
       readonly kind: 'election';
       readonly broker: number;
-      readonly source: ElectionSource;
-      readonly reason?: UncleanReason | undefined;
+      readonly isUnclean: boolean;
     } & Membership)
   /** `broker` was the last leader. */
   | ({ readonly kind: 'offline'; readonly broker: number } & Membership)

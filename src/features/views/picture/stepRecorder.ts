@@ -1,6 +1,4 @@
-import { uncleanElectionEnabled } from '../../../sim/model/effectiveConfig';
-import type { ClusterRecord, RecordOf } from '../../../sim/model/records';
-import type { ClusterView } from '../../../sim/model/turn';
+import type { ClusterRecord } from '../../../sim/model/records';
 import { beatsOf, emptyFetchOf, isStepRecord, type StepRecord, stepsOf } from './historySteps';
 import type { Scene, ScenePartition } from './scene';
 import { type Beat, isStepwise, nameOf, type Step, type TruncationStep, withTruncations } from './step';
@@ -20,10 +18,6 @@ export class StepRecorder {
   private previous: readonly ScenePartition[] = [];
   /** The committed offsets, by "<partition> <group>". */
   private groupOffsets = new Map<string, number>();
-  /** The replicas that may lead if the ISR is empty, by partition. */
-  private readonly reserves = new Map<string, Pick<RecordOf<'PartitionChangeRecord'>, 'elr' | 'lastKnownElr'>>();
-  /** The partitions whose last known leader was elected, because the ISR and the ELR were empty. */
-  private readonly ledByLastLeader = new Set<string>();
 
   constructor(private readonly hasTopic: (name: string) => boolean) {}
 
@@ -37,19 +31,16 @@ export class StepRecorder {
     const topic = this.topicNames.get(record.topicId);
     if (topic === undefined) return;
     const name = `${topic}-${record.partitionId}`;
-    if (record.type === 'PartitionRecord') this.reserves.delete(name);
-    if (record.type === 'PartitionChangeRecord') this.noteReserves(name, record);
     if (++this.recordCount > maxRecords) return;
     const records = this.recordsByPartition.get(name);
     if (records) records.push(record);
     else this.recordsByPartition.set(name, [record]);
   }
 
-  /** Ends a command or timer, and returns what it did. `scene` and `view` have the cluster after it. */
-  finish(scene: Scene, view: ClusterView): readonly Beat[] {
+  /** Ends a command or timer, and returns what it did. `scene` has the cluster after it. */
+  finish(scene: Scene): readonly Beat[] {
     const { partitions } = scene;
-    const steps = this.recordCount > 0 && this.recordCount <= maxRecords ? this.stepsByPartition(scene, view) : [];
-    this.ledByLastLeader.clear();
+    const steps = this.recordCount > 0 && this.recordCount <= maxRecords ? this.stepsByPartition(scene) : [];
     this.previous = partitions;
     this.recordsByPartition.clear();
     this.recordCount = 0;
@@ -75,24 +66,12 @@ export class StepRecorder {
     }
   }
 
-  private noteReserves(name: string, record: RecordOf<'PartitionChangeRecord'>): void {
-    const { elr = [], lastKnownElr = [] } = this.reserves.get(name) ?? {};
-    if (record.unclean && elr.length === 0 && lastKnownElr[0] === record.leader) this.ledByLastLeader.add(name);
-    this.reserves.set(name, { elr: record.elr ?? elr, lastKnownElr: record.lastKnownElr ?? lastKnownElr });
-  }
-
-  private withReason(step: Step, topic: string, view: ClusterView): Step {
-    if (step.kind !== 'election' || step.source !== 'outside') return step;
-    if (this.ledByLastLeader.has(step.partition)) return { ...step, reason: 'last-leader' };
-    return uncleanElectionEnabled(view, topic) ? { ...step, reason: 'setting' } : step;
-  }
-
-  private stepsByPartition(scene: Scene, view: ClusterView) {
+  private stepsByPartition(scene: Scene) {
     const before = new Map(this.previous.map((partition) => [nameOf(partition), partition]));
     return scene.partitions.map((after) => {
       const earlier = before.get(nameOf(after));
       const records = this.recordsByPartition.get(nameOf(after)) ?? [];
-      const steps = stepsOf(earlier, records, after).map((step) => this.withReason(step, after.topic, view));
+      const steps = stepsOf(earlier, records, after);
       return [...(isStepwise(scene) ? emptyFetchOf(earlier, records) : []), ...steps];
     });
   }

@@ -6,6 +6,7 @@ import type { ClusterEvent, EventGroup } from '../../../sim/model/event';
 import { isPartOfCopying } from '../../../sim/model/knowledge';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { causePhrase } from '../../../sim/story/causeText';
+import { reasonSentences } from '../../../sim/story/reasonText';
 import type { Canvas } from '../../common/command/printing/canvas';
 import { CauseHeadings, type HeadingStyle } from './causeHeadings';
 
@@ -17,9 +18,9 @@ export interface EventOverview extends ClusterEvent {
 }
 
 export function eventOverview({ first, count }: EventGroup, translate: Translator = english): EventOverview {
-  const { offset, timeMs, cause, kind, node, subject, what, isr } = first;
+  const { offset, timeMs, cause, kind, node, subject, what, isr, reasons } = first;
   const why = translate(causePhrase(cause));
-  return { offset, timeMs, cause, kind, node, subject, what, isr, count, why };
+  return { offset, timeMs, cause, kind, node, subject, what, isr, reasons, count, why };
 }
 
 /**
@@ -58,15 +59,27 @@ export function toldEvents(
     .slice(-count);
 }
 
+export interface EventStyle extends HeadingStyle {
+  /** The reason of each event follows it, unless the event before has the same one. */
+  readonly showsReasons?: boolean;
+}
+
 /** Events as lines. Consecutive events with the same cause show their time and cause once, above them. */
-export function* eventLines(events: Iterable<EventOverview>, canvas: Canvas, style?: HeadingStyle): Iterable<string> {
+export function* eventLines(events: Iterable<EventOverview>, canvas: Canvas, style?: EventStyle): Iterable<string> {
   const { paint, translate, columns = Number.POSITIVE_INFINITY } = canvas;
   const headings = new CauseHeadings(canvas, style);
+  let lastReason = '';
   for (const event of events) {
     yield* headings.above(event);
     const text = eventText(event, translate);
     const rows = displayWidth(text) <= columns - 2 ? [text] : wrapWords(text, columns - 4);
     for (const [at, row] of rows.entries()) yield (at === 0 ? '  ' : '    ') + colourOf(event, paint)(row);
+    if (!style?.showsReasons || !event.reasons) continue;
+    const sentences = reasonSentences(event.reasons, 'detail').map(translate);
+    const reason = `${event.cause.id} ${sentences.join()}`;
+    if (reason === lastReason) continue;
+    lastReason = reason;
+    for (const row of sentences.flatMap((each) => wrapWords(each, columns - 4))) yield `    ${paint.faint(row)}`;
   }
 }
 

@@ -43,6 +43,7 @@ test('a stop names the ports that work and the new leader, and draws the partiti
     lines(
       'Broker 1 has stopped. Connect to localhost:9093 or localhost:9094.',
       'orders-0: broker 2 leads now. 2 of 3 replicas are in sync.',
+      '  Broker 2 was the first of the replicas 1,2,3 that was online and in the ISR.',
       '    broker 1  stopped  [paid] [shipped]',
       '    broker 2  leader   [paid] [shipped]',
       '    broker 3  in sync  [paid] [shipped]',
@@ -160,6 +161,7 @@ describe('the leaders', () => {
         'Leader 2 -> 3: orders-1.',
         'Under-replicated: 5 of 5 partitions.',
         'orders-4:',
+        '  Broker 1 was the first of the replicas 2,1,3 that was online and in the ISR.',
         '    broker 2  stopped  [paid]',
         '    broker 1  leader   [paid]',
         '    broker 3  in sync  [paid]',

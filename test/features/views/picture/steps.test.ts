@@ -63,8 +63,8 @@ afterEach(() => console.remove());
 
 describe('the steps of a command', () => {
   test.each([
-    ['1:2:3,1:2:3', /elects broker 2.* Likewise in one other partition\.$/],
-    ['1:2:3,1:3:2', /elects broker 2.* One other partition changes too\.$/],
+    ['1:2:3,1:2:3', /Broker 2 is elected.* Likewise in one other partition\.$/],
+    ['1:2:3,1:3:2', /Broker 2 is elected.* One other partition changes too\.$/],
   ])('say "likewise" only of the same event, with the replicas %s', async (replicas, text) => {
     await create(replicas);
     const shown = await played('kafka-lab broker stop 1');
@@ -138,7 +138,9 @@ describe('the steps of a command', () => {
     );
     expect(kinds(shown)).toEqual(['offline 2', 'election 3', 'truncation 2', 'join 2']);
     expect(caption(shown[1]!)).toMatch(/^An unclean election makes broker 3/);
-    expect(caption(shown[2]!)).toContain('at offset 1, where it differs from the leader\'s. It removes "two"');
+    expect(caption(shown[2]!)).toContain(
+      'at offset 1, and removes "two". The log of the leader, broker 3, ended at offset 1.',
+    );
     expect(shown.map(({ truncations }) => truncations.map(({ from }) => from))).toEqual([[], [], [1], [1]]);
     expect(notes()).toEqual([
       'Acknowledged (acks=all), but missing on the leader. ' +
@@ -228,7 +230,7 @@ describe('the replay of new frames', () => {
   test('says that a new leader has every acknowledged record only if it has', async () => {
     await create('1:2:3');
     await console.ok('kafka-lab produce orders a --acks all');
-    expect(await outcomeOf('kafka-lab broker stop 1')).toContain('It has every acknowledged record.');
+    expect(await outcomeOf('kafka-lab broker stop 1')).toContain('No acknowledged record is lost.');
     await console.ok(
       'kafka-lab fault slow-follower 3',
       'kafka-lab produce orders b --acks 1',

@@ -3,7 +3,13 @@ import { claim, type Output } from '../judge';
 /** These claim nothing, so the search passes over their lines. */
 export const titles = [
   ...['The last command that changed something:', 'What happened after it:', 'Its own settings:'],
-  ...['For example {0}', 'Why, in {0}', 'Who can lead:', 'Writes that arrive at the leader:'],
+  ...[
+    'For example {0}',
+    'Why, in {0}',
+    'Why broker {0} is the leader',
+    'Who can lead:',
+    'Writes that arrive at the leader:',
+  ],
 ];
 
 export const pointers = [

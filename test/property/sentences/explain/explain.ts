@@ -1,4 +1,5 @@
 import type { Court, Output, Scene, Statement } from '../judge';
+import { explainedReasons } from '../reasons';
 import { status } from '../status/status';
 import { exempt, pointers, titles } from './exempt';
 import { fixJudges } from './fixes';
@@ -21,7 +22,7 @@ export const explain: Output = {
     ...['partition', 'diagnosis', 'repairs'].map((name) => `${folder}/${name}/`),
   ],
   faultsOf,
-  borrowed: { ...status.judges, ...status.borrowed, ...rareJudges },
+  borrowed: { ...status.judges, ...status.borrowed, ...rareJudges, ...explainedReasons },
   exempt,
   judges: {
     ...{ ...linkJudges, ...noteJudges, ...symptomJudges, ...partitionPageJudges },

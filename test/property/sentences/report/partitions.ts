@@ -5,6 +5,7 @@ import { happensIn, hasNoLeader, holdsForAll, lacksReplicas, refuses, underRepli
 import {
   command,
   duration,
+  nodes,
   number,
   numbers,
   otherSentence,
@@ -45,6 +46,10 @@ function leadsNow({ before, now, subject }: Hearing, leader: number): boolean {
   return partition.leader === leader && hasNewLeader(before)(partition);
 }
 
+const hasLeftIsr = judge([nodes], ({ before, now, subject }, { ids }) =>
+  ids.every((id) => before.partition(subject).isr.includes(id) && !now.partition(subject).isr.includes(id)),
+);
+
 const inSync = judge([number, number], ({ now, subject }, count, total) => {
   const { isr, replicas } = now.partition(subject);
   return isr.length === count && replicas.length === total;
@@ -76,6 +81,16 @@ export const partitionJudges: Judges = {
   '{0} has no leader. See why: {1}': judge(
     [partitionName, command],
     ({ now }, name, explain) => hasNoLeader(now.partition(name)) && explain === `kafka-lab explain ${name}`,
+  ),
+  '{0} has left the ISR.': hasLeftIsr,
+  '{0} have left the ISR.': hasLeftIsr,
+  '{0}: the high watermark has moved to offset {1}.': judge(
+    [otherSentence, number],
+    ({ before, now, subject }, _, offset) => {
+      const watermarkIn = (moment: Moment) =>
+        Math.max(...moment.partition(subject).logs.map((log) => log.highWatermark));
+      return watermarkIn(now) === offset && watermarkIn(before) < offset;
+    },
   ),
   'broker {0} leads now.': judge([number], leadsNow),
   'broker {0} leads now (before: {1}).': judge(

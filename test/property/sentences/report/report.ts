@@ -1,7 +1,8 @@
 import { type Court, judge, type Output, type Scene, type Statement } from '../judge';
 import type { Partition } from '../moment';
+import { reportedReasons } from '../reasons';
 import { hasNoLeader, refuses } from '../trials';
-import { command, listOf, number, restOfLine } from '../values';
+import { command, listOf, number, textLike } from '../values';
 import { zooKeeperJudges } from '../zooKeeper';
 import { clockJudges } from './clock';
 import { lossJudges, lostBeyond, lostByWait } from './losses';
@@ -22,6 +23,7 @@ export const report: Output = {
     'sim/story/zooKeeperFailure.ts',
   ],
   faultsOf,
+  borrowed: reportedReasons,
   exempt: { 'it is not about a cluster': ["KAFKA_LAB_REPORT must be always or never, not '{0}'. It is ignored."] },
   judges: {
     ...{ ...nodeJudges, ...partitionJudges, ...meanwhileJudges, ...waitJudges },
@@ -38,10 +40,13 @@ export const report: Output = {
           .map(({ kind, target }) => `${kind} ${target}`),
       ),
     ),
-    '{0} similar events, such as {1}': judge([number, restOfLine], async ({ before, now }, count, example) => {
-      const groups = await now.eventsSince(before, '');
-      return groups.some((each) => each.count === count && `${each.subject}: ${each.what}.` === example);
-    }),
+    '{0} similar events, such as {1}': judge(
+      [number, textLike('.+?\\.(?= [A-Z]|$)')],
+      async ({ before, now }, count, example) => {
+        const groups = await now.eventsSince(before, '');
+        return groups.some((each) => each.count === count && `${each.subject}: ${each.what}.` === example);
+      },
+    ),
     'More has changed: {0}': judge([command], async ({ before, now }, listing) => {
       const countIn = async (moment) => (await moment.data('events --all')).length;
       return (await now.ask(listing)).exitCode === 0 && (await countIn(now)) !== (await countIn(before));
@@ -74,12 +79,11 @@ async function faultsOf(court: Court, scene: Scene): Promise<string[]> {
   const quotations = events.map(({ subject, what }) =>
     `${subject}: ${what.replace('frozen', 'paused')}.`.toLowerCase(),
   );
-  const statements = lines
-    .filter((line) => !quotations.includes(line.toLowerCase()))
-    .map((line): Statement => {
-      const subject = /^\w+-\d+(?=:)/.exec(line)?.[0];
-      return { subject, text: line.slice(subject?.length ?? 0) };
-    });
+  const statements = lines.map((line): Statement => {
+    const subject = /^\w+-\d+(?=:)/.exec(line)?.[0];
+    const quotation = quotations.find((each) => `${line.toLowerCase()} `.startsWith(`${each} `));
+    return { subject, text: line.slice((quotation ?? subject)?.length ?? 0) };
+  });
   const isTooLarge = rows.length > 10 || rows.some((row) => row.length > 80);
   return [
     ...(await court.faultsOf(statements, scene)),

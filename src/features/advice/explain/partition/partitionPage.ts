@@ -21,6 +21,7 @@ import type { Explanation } from '../diagnosis/causes';
 import { lacksController } from '../diagnosis/diagnosis';
 import { keyedWrites } from '../diagnosis/symptoms';
 import type { ExplainPrinter } from '../printer';
+import { leaderReasonBlock } from './leaderReason';
 import type { DiskStatus, OfflineStatus, PartitionAnswer } from './partition';
 import { lossNotes } from './partitionNotes';
 
@@ -49,6 +50,7 @@ export function printPartition(
       partition: partition.partition,
     }),
     calmPartition: partition,
+    leaderReason: leaderReasonBlock(view, partition),
     partitions: [partition],
     notes: notesOf(view, answer, isWhole),
     losses: lossNotes(view, [partition]),

@@ -27,18 +27,12 @@ function recordsPhrase(records: readonly SceneRecord[], { from, to }: OffsetRang
   return records.map((record) => `"${recordText(record)}"`).join(', ');
 }
 
-const electionTexts = {
-  isr: 'The controller elects broker {0} from the ISR as the new leader.',
-  preferred: 'The controller elects broker {0}, the preferred leader. It is first in the list of replicas.',
-  elr: 'The controller elects broker {0} from the eligible leader replicas (ELR) as the new leader.',
-  other: 'The controller elects broker {0} as the new leader.',
-  outside: 'An unclean election makes broker {0} the leader, although it was not in the ISR.',
-  'last-leader':
-    'No replica was safe: the ISR and the ELR were empty. So the last leader, broker {0}, wins an unclean election.',
-  setting: 'No member of the ISR was available, so unclean.leader.election.enable lets broker {0} become the leader.',
-} as const;
+/** What has happened, and then the first sentences of its reason. A caption has little room. */
+function withReason(text: Phrase, { reason = [] }: Step, maxSentences = 1): Phrase {
+  return reason.slice(0, maxSentences).reduce<Phrase>((all, each) => ['{0} {1}', all, each], text);
+}
 
-/** One or two sentences about a step. @param partition its partition after the step */
+/** A few sentences about a step. @param partition its partition after the step */
 function describeStep(step: Step, partition: ScenePartition | undefined): Phrase {
   const { broker } = step;
   switch (step.kind) {
@@ -65,6 +59,7 @@ function describeStep(step: Step, partition: ScenePartition | undefined): Phrase
           ]
         : ['Broker {0} fetches again: nothing new. It learns the high watermark {1}.', broker, step.learned];
     case 'watermark':
+      if (step.reason) return withReason(['The high watermark moves to {0}.', step.to], step);
       return ['The whole ISR has {0}, so the high watermark moves to {1}. Committed.', offsetsPhrase(step), step.to];
     case 'acknowledgement':
       return step.acks === -1
@@ -79,31 +74,32 @@ function describeStep(step: Step, partition: ScenePartition | undefined): Phrase
           ]
         : ['The leader refuses a write: {0}.', step.error];
     case 'election':
-      return [electionTexts[step.reason ?? (isPreferredElection(step, partition) ? 'preferred' : step.source)], broker];
+      return withReason(
+        [step.isUnclean ? 'An unclean election makes broker {0} the leader.' : 'Broker {0} is elected.', broker],
+        step,
+        /* maxSentences */ 2,
+      );
     case 'offline':
       return ['Broker {0} no longer leads, and no other replica may take over. The partition is offline.', broker];
     case 'leave':
-      return ['Broker {0} leaves the ISR. The ISR is now {1}.', broker, isrPhrase(step.isr)];
+      return withReason(['Broker {0} leaves the ISR. The ISR is now {1}.', broker, isrPhrase(step.isr)], step);
     case 'join':
       return ['Broker {0} has caught up, and joins the ISR. The ISR is now {1}.', broker, isrPhrase(step.isr)];
     case 'read':
       return ['The group {0} commits offset {1}. Its next read begins there.', step.group, step.to];
     case 'truncation':
-      return [
-        step.isPowerFailure
-          ? 'Broker {0} has lost power. Its disk ends at offset {1}, so it loses {2}.'
-          : "Broker {0} truncates its log at offset {1}, where it differs from the leader's. It removes {2}.",
-        broker,
-        step.from,
-        recordsPhrase(step.removed, step),
-      ];
+      return withReason(
+        [
+          step.isPowerFailure
+            ? 'Broker {0} has lost power. Its disk ends at offset {1}, so it loses {2}.'
+            : 'Broker {0} truncates its log at offset {1}, and removes {2}.',
+          broker,
+          step.from,
+          recordsPhrase(step.removed, step),
+        ],
+        step,
+      );
   }
-}
-
-/** With a complete ISR, the old leader has not failed. */
-function isPreferredElection({ broker }: Step, partition: ScenePartition | undefined): boolean {
-  const { replicas = [], isr = [] } = partition ?? {};
-  return replicas.length > 1 && replicas[0] === broker && isr.length === replicas.length;
 }
 
 /** Whether a broker has written in an epoch that has ended. */
@@ -140,7 +136,10 @@ export function describeBeat(beat: Beat, partitions: readonly ScenePartition[]):
 function describeInPartition(steps: Beat, partitions: readonly ScenePartition[]): Phrase {
   const step = steps[0]!;
   if (step.kind === 'leave' && steps.length > 1)
-    return ['Brokers {0} leave the ISR. The ISR is now {1}.', brokersOf(steps).join(', '), isrPhrase(step.isr)];
+    return withReason(
+      ['Brokers {0} leave the ISR. The ISR is now {1}.', brokersOf(steps).join(', '), isrPhrase(step.isr)],
+      step,
+    );
   return describeStep(
     step,
     partitions.find((each) => nameOf(each) === step.partition),
@@ -161,7 +160,7 @@ export function describeOutcome(steps: readonly Step[], partition: ScenePartitio
   if (step?.kind === 'election' && resent.some(wasUnanswered))
     return ['Broker {0} is elected. The producer got no acknowledgement, so it sends its write again.', step.broker];
   if (step?.kind === 'election' && lostRecords === 0 && records.some((each) => each.acknowledged))
-    return ['{0} It has every acknowledged record.', describeStep(step, partition)];
+    return ['{0} No acknowledged record is lost.', describeStep(step, partition)];
   const isOnlyLeave = step?.kind === 'leave' && steps[1]?.kind !== 'leave';
   if (isOnlyLeave && steps.find((each) => 'acks' in each)?.kind === 'acknowledgement')
     return ['With acks=all, the producer waits until broker {0} leaves the ISR.', step.broker];

@@ -45,7 +45,7 @@ function leadershipAfterJoin({ kind, broker }: Step, partitions: readonly SceneP
 
 /** The caption of an unclean election describes an ISR that the picture no longer shows once the followers are back. */
 function recoveryOf(key: Step, later: readonly Step[]): Phrase | undefined {
-  if (key.kind !== 'election' || key.source !== 'outside' || later.at(-1)?.kind !== 'join') return undefined;
+  if (key.kind !== 'election' || !key.isUnclean || later.at(-1)?.kind !== 'join') return undefined;
   return ['{0} has a leader again: broker {1}. The others in the ISR have copied its log.', key.partition, key.broker];
 }
 
