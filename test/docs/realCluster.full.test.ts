@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { builtPackage } from '../builtPackage.mjs';
-import { countRecords, create, producerCommand, Reader, readBusyTopic, withoutWarnings } from './realClusterPage';
+import { countRecords, producerCommand, Reader, readBusyTopic, withoutWarnings } from './realClusterPage';
 
 const { createCluster } = builtPackage();
 
@@ -39,95 +39,41 @@ builtin kill $writer; wait $writer`;
 describe.each(['4.3-kraft', '2.8-zk'])('the guide for a real cluster, on %s', (profile) => {
   const hasZooKeeper = profile.endsWith('-zk');
 
-  test('a topic without a replica to spare prevents the stop, until it has more', async () => {
+  test('a topic without a replica to spare is listed, until it has more', async () => {
     await (await newReader(profile)).reader.giveWeakTopicMoreReplicas();
   });
 
-  test('one replica with a minimum of 2 is not healthy, and only 2.8 refuses its writes', async () => {
+  test('one replica with a minimum of 2 is listed, and only 2.8 refuses its writes', async () => {
     const output = await (await newReader(profile)).reader.meetMinimumAboveReplicas();
     expect(output.includes('NotEnoughReplicasException')).toBe(hasZooKeeper);
   });
 
-  test.each(['broker-api-versions', 'topics', ...(hasZooKeeper ? [] : ['metadata-quorum', 'log-dirs'])])(
-    'a failure of kafka-%s prevents the stop and the election',
-    async (tool) => {
-      const { cluster, reader } = await newReader(profile);
-      const { stop, electPreferred } = reader.blocks;
-      const failAfterOutput = `kafka-${tool}.sh() { kafka-${tool} "$@"; return 1; }`;
-      const output = await reader.typeAt(1, failAfterOutput, stop, electPreferred);
-      expect(output).toMatch(/ java\n(?:NO: Cannot .*\n){2}$/);
-      expect(await cluster.run("kafka-lab assert 'broker 1 running'")).toMatchObject({ exitCode: 0 });
-    },
-  );
-
-  test('a broker that advertises a port without a listener prevents a stop', async () => {
+  test('the reader learns whether a controller can be elected', async () => {
     const { reader } = await newReader(profile);
-    await reader.type(create('orders', '1:2:3', 2));
-    const edit = (change) => `kafka-configs.sh() { kafka-configs "$@" | sed '${change}'; }`;
-    const answerWith = (change) => reader.type(edit(change), 'can_stop 1');
-    expect(await answerWith('/^  advertised.listeners=/s#=[^ ]*#=A://k:1#')).toMatch(/listeners of broker [2-5]\n$/);
-    expect(await answerWith('s/localhost:909\\([2356]\\)/k:909\\1/g')).toMatch(/advertised.listeners of broker 3\n$/);
-    expect(await answerWith('s/localhost/k/g')).toMatch(/^yes\n$/m);
-  });
-
-  test.runIf(hasZooKeeper)("another broker's higher minimum prevents a stop", async () => {
-    const { cluster, reader } = await newReader(profile);
-    await cluster.run('kafka-topics --bootstrap-server localhost:9092 --create --topic pay --replica-assignment 2:3');
-    await cluster.run(
-      'kafka-configs --bootstrap-server localhost:9092 --alter --broker 2 --add-config min.insync.replicas=2',
+    const { askVoters, askZooKeeper } = reader.blocks;
+    expect(await reader.type(hasZooKeeper ? askZooKeeper : askVoters)).toMatch(
+      hasZooKeeper ? /^\[1, 2, 3, 4, 5]$/m : /Lag.*LastCaughtUpTimestamp.*\n.*Leader.*\n(?:.*Follower.*\n){2}/,
     );
-    expect(await reader.type('can_stop 3')).toMatch(/^NO: pay-0 needs more replicas/m);
-  });
-
-  test('an empty list of topics is no yes', async () => {
-    const { reader } = await newReader(profile);
-    await reader.type(create('single', '2', 1));
-    const output = await reader.type('kafka-topics.sh() { true; }', 'can_stop 2; healthy');
-    expect(output).toMatch(
-      hasZooKeeper ? /^(?:NO: ZooKeeper has other.*\n){2}$/ : /^(?:NO: single-0 is not in.*\n){2}$/,
-    );
-  });
-
-  test("another broker's offline partition does not prevent a stop", async () => {
-    const { reader } = await newReader(profile);
-    await reader.type(create('single', '5', 1), create('orders', '1:2:3', 2));
-    expect(await reader.signal(5, 'TERM', 'sleep 30', 'can_stop 1')).toMatch(/\nyes\n$/);
-  });
-
-  test.runIf(hasZooKeeper).each(['ZOOKEEPER=', 'ZOOKEEPER=localhost:2181/other', 'zookeeper-shell.sh() { true; }'])(
-    'after %s, the answer is no',
-    async (line) => {
-      const { reader } = await newReader(profile);
-      expect(await reader.type('healthy', line, 'healthy')).toMatch(/^yes\n(?:.*\n)*NO: Cannot ask ZooKeeper.*\n$/);
-    },
-  );
-
-  test('the answer names ten partitions, and counts the others', async () => {
-    const { reader } = await newReader(profile);
-    await reader.type(create('many', Array(12).fill('1').join(), 1));
-    expect(await reader.type('can_stop 1')).toMatch(/^(?:NO: many-\d+ needs more replicas.*\n){10}and 2 more\n$/);
   });
 
   test('the tools may lack .sh', async () => {
     const { reader } = await newReader(profile);
-    expect(await reader.type('kafka-topics.sh() { return 127; }', 'SUFFIX=', 'healthy')).toBe('yes\n');
+    expect(
+      await reader.type('kafka-topics.sh() { return 127; }', 'SUFFIX=', 'kafka topics --list && echo listed'),
+    ).toMatch(/listed\n$/);
   });
 
-  test('a broker that has just crashed, or still catches up, prevents the next stop', async () => {
-    const { reader, load } = await newReader(profile);
+  test('the answers show a broker that has just crashed', async () => {
+    const { reader } = await newReader(profile);
     await reader.createBusyTopic();
     await reader.meetCrashedBroker();
-    load.isOn = true;
-    expect(await reader.typeAt(1, reader.blocks.stop)).toMatch(/^gone$/m);
-    await reader.typeAt(1, reader.blocks.start, 'sleep 15');
-    expect(await reader.typeAt(2, reader.blocks.stop)).toMatch(/has 2 of 3 in sync.*\n$/);
   });
 
   test('a restart of the brokers, an election and a new setting lose no acknowledged record', async () => {
     const { cluster, reader, load } = await newReader(profile);
     await reader.createBusyTopic();
     load.isOn = true;
-    for (const id of [1, 2, 3]) expect(await reader.restart(id)).toContain('has 2 of 3 in sync');
+    for (const id of [1, 2, 3]) expect(await reader.restart(id)).toContain('Topic: orders');
     await reader.giveLeadershipBack();
     await reader.changeSetting();
     load.isOn = false;
@@ -160,22 +106,3 @@ test.each(['2.8-zk', '3.9-zk', '3.9-kraft', '4.3-kraft'])(
     await (await newReader(profile)).reader.useClientFile();
   },
 );
-
-test.each([
-  ['controller.quorum.voters=1@localhost:19092', 'NO: Broker 4 names only 1 of 3 controllers.\n'],
-  ['num.io.threads=4', 'yes\n'],
-])('can_stop for a voter, if a broker has %s', async (setting, answer) => {
-  const cluster = await createCluster({ combined: true, seed: 7, throwOnFailure: false });
-  onTestFinished(cluster.close);
-  const reader = new Reader(async (script) => withoutWarnings((await cluster.shell(`exec 2>&1\n${script}`)).stdout));
-  await reader.type(
-    `kafka-lab broker config 3 | grep -e '^controller[.]' | grep -v '^${setting.split('=')[0]}=' > 4.properties`,
-    `printf '%s\\n' process.roles=broker node.id=4 listeners=PLAINTEXT://localhost:9095 ${setting} \\
-      >> 4.properties`,
-    'kafka-storage format -c 4.properties -t "$(kafka-cluster cluster-id --bootstrap-server $SERVERS | sed "s/.* //")"',
-    'kafka-server-start -daemon 4.properties',
-    'sleep 5',
-  );
-  expect(await reader.type('can_stop 1')).toBe(answer);
-  expect(await reader.type('can_stop 4')).toBe('yes\n');
-});

@@ -78,33 +78,6 @@ describe.runIf(hasGnuShell).each(['bash', ...(hasZsh ? ['zsh'] : [])])('in %s', 
     );
   });
 
-  const differ = (name) => `NO: The brokers differ in ${name}\n`;
-  const withMappedPort = (setting) =>
-    `listeners=A://:1,B://:2 advertised.listeners=A://k:1,B://k:9 ${setting} security.inter.broker.protocol=B`;
-  const addressesWith = (host) =>
-    ['A://k1:1,B://k1:2', `A://k2:1,B://${host}:2`].map((list) => `advertised.listeners=${list} listeners=${list}`);
-
-  test.each([
-    ['check_topic_defaults', ['log.retention.hours=168', 'log.retention.hours=1'], differ('log.retention.ms')],
-    ['check_topic_defaults', ['log.retention.ms=null', 'log.retention.ms=5'], differ('log.retention.ms')],
-    ['check_topic_defaults', [1, 2].map((hours) => `log.retention.hours=${hours} log.retention.ms=5`), 'yes\n'],
-    ['check_topic_defaults', ['message.max.bytes=9', 'message.max.bytes=10'], differ('message.max.bytes')],
-    ['check_addresses', addressesWith('k1'), expect.stringMatching(/^NO: Check advertised.listeners of broker/)],
-    ['check_addresses', addressesWith('k2'), 'yes\n'],
-    ['check_addresses', addressesWith('localhost'), 'NO: Check advertised.listeners of broker 2\n'],
-    ['check_addresses', ['listeners=A://localhost:1,CONTROLLER://localhost:2', 'listeners=A://localhost:3'], 'yes\n'],
-    ['check_addresses', ['listeners=A://k1:1,CONTROLLER://localhost:2', 'listeners=A://k2:1'], 'yes\n'],
-    ['check_addresses', [withMappedPort('inter.broker.listener.name=b')], expect.stringMatching(/^NO: Check adv/)],
-    ['check_addresses', [withMappedPort('inter.broker.listener.name=A')], 'yes\n'],
-    ['check_addresses', [withMappedPort('inter.broker.listener.name=null')], expect.stringMatching(/^NO: Check adv/)],
-    ['check_addresses', ['listeners=null', 'listeners=null'], 'yes\n'],
-    ['check_addresses', ['listeners=A://:1', 'listeners=A://:1'], 'yes\n'],
-  ])('%s answers for brokers with %j', (check, brokers, answer) => {
-    const linesOf = (pairs) => pairs.split(' ').map((pair) => `  ${pair} sensitive=false`);
-    const lines = brokers.flatMap((pairs, at) => [`All configs for broker ${at + 1} are:`, ...linesOf(pairs)]);
-    expect(inFolder({}, `settings='${lines.join('\n')}'`, `${check} && echo yes`)).toEqual(answer);
-  });
-
   test.each([
     ['log.dirs=new\nlog.dirs = a, b\r\n', 'yes\n'],
     ['log.dirs=a\nlog.dirs=new', 'NO: new has no data of broker 1. Check f.\n'],

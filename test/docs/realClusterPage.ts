@@ -9,13 +9,13 @@ export const blocksOf = (path: string): string[] =>
 
 /** A name for each block of the page, from top to bottom. The tests replace the blocks with example values. */
 const blockNames = [
-  ...['exampleServers', 'functions'],
+  ...['exampleServers', 'functions', 'askBrokers', 'askPartitions', 'askVoters', 'askZooKeeper'],
   ...['listNodes', 'exampleFiles', 'findProcess', 'checkFile', 'hasData', 'useSystemd', 'useSignal'],
   ...['edit', 'stop', 'start', 'readLog', 'awaitIsr'],
   ...['examplePlan', 'executePlan', 'verifyPlan'],
   ...['exampleSetting', 'readSetting', 'changeSetting', 'checkSetting'],
   ...['electPreferred', 'checkLeaders'],
-  ...['askQuorum', 'findOutage', 'awaitHealth'],
+  ...['askQuorum', 'findOutage', 'checkRecovery'],
   ...['examplePartition', 'copyAndCompare', 'exampleOrder', 'putBestFirst', 'electUnclean'],
 ];
 
@@ -36,11 +36,24 @@ export const create = (topic: string, replicas: string, minimum: number) =>
 export const write = (topic: string, value: string) =>
   `echo ${value} | kafka console-producer --topic ${topic} --request-required-acks -1 --request-timeout-ms 30000`;
 const until = (condition: string) => `until ${condition}; do sleep 2; done > /dev/null 2>&1`;
+/** The reader repeats a block until it succeeds, and lists no partition. */
+export const untilEmpty = (block: string) => until(`listed=$(${block}) && [ -z "$listed" ]`);
 const untilDescribed = (topic: string, pattern: string) =>
   until(`kafka topics --describe --topic ${topic} | grep -E '${pattern}'`);
 
 /** A tool warns of each bootstrap server that does not answer at once, and of deprecated options. */
 export const withoutWarnings = (output: string) => output.replaceAll(/^(?:\[.*?\] WARN |.* deprecated ).*\n/gm, '');
+
+/** The names of the partitions in each list of `list_partitions`. */
+export function listsIn(output: string): Record<string, string[]> {
+  const lists = [...output.matchAll(/^([a-z-]+):\n((?:\t.*\n)*)/gm)].map(([, name, lines]) => [
+    name,
+    [...lines!.matchAll(/Topic: (\S+)\tPartition: (\d+)/g)].map(([, topic, number]) => `${topic}-${number}`),
+  ]);
+  return Object.fromEntries(lists);
+}
+
+const emptyLists = { unavailable: [], 'under-min-isr': [], 'at-min-isr': [], 'under-replicated': [] };
 
 /** The reader's terminal, at five brokers. Its folder has server-ID.properties and logs/broker-ID/server.log. */
 export class Reader {
@@ -58,7 +71,7 @@ export class Reader {
     return this.type(files, this.blocks.findProcess!, this.blocks.hasData!, this.blocks.useSignal!, ...lines);
   }
 
-  /** Stops a broker without asking `can_stop`. */
+  /** Stops a broker without asking Kafka. */
   signal(id: number, signal: 'TERM' | 'KILL', ...linesAfterwards: readonly string[]): Promise<string> {
     return this.typeAt(id, `kill -${signal} "$PID"`, until('! ps -p "$PID"'), ...linesAfterwards);
   }
@@ -69,13 +82,19 @@ export class Reader {
     for (const id of ids) await this.type(until(`kafka broker-api-versions | grep '(id: ${id} .*-> ($'`));
   }
 
+  /** Expects that the four lists come to have exactly these partitions. */
+  async expectLists(lists: Readonly<Record<string, readonly string[]>>): Promise<void> {
+    const ask = async () => listsIn(await this.type('sleep 2', this.blocks.askPartitions!));
+    await expect.poll(ask, { timeout: 170_000 }).toEqual({ ...emptyLists, ...lists });
+  }
+
   async giveWeakTopicMoreReplicas(): Promise<void> {
-    const { stop, examplePlan, executePlan, verifyPlan } = this.blocks;
-    await this.type(create('weak', '2:1', 2), untilDescribed('weak', 'Isr: 2,1'), until('can_stop 3'));
-    const refusal = await this.typeAt(1, until('can_stop 1 | grep weak'), stop!);
-    expect(refusal).toMatch(/\nNO: weak-0 needs more replicas. Waiting will not help.\n$/);
+    const { examplePlan, executePlan, verifyPlan } = this.blocks;
+    await this.type(create('weak', '2:1', 2), untilDescribed('weak', 'Isr: 2,1'));
+    await this.expectLists({ 'at-min-isr': ['weak-0'] });
     const verified = until(`${verifyPlan} | grep 'Clearing broker-level throttle'`);
-    await this.type(examplePlan!.replace('orders', 'weak'), executePlan!, verified, until('can_stop 1'));
+    await this.type(examplePlan!.replace('orders', 'weak'), executePlan!, verified);
+    await this.expectLists({});
     const described = await this.type('kafka topics --describe --topic weak');
     expect(described).toContain('Leader: 2\tReplicas: 2,1,3');
     expect(described).not.toMatch(/throttled.replicas=\d/);
@@ -85,7 +104,7 @@ export class Reader {
   /** Returns the output of a write to the topic's one replica. */
   async meetMinimumAboveReplicas(): Promise<string> {
     await this.type(create('single', '1', 2), untilDescribed('single', 'Leader: 1'));
-    expect(await this.type('healthy')).toBe('NO: single-0 needs more replicas. Waiting will not help.\n');
+    await this.expectLists({ 'under-min-isr': ['single-0'] });
     const output = await this.type(write('single', 'one'));
     await this.deleteTopic('single');
     return output;
@@ -96,18 +115,18 @@ export class Reader {
   }
 
   createBusyTopic(): Promise<string> {
-    return this.type(create('orders', '1:2:3,2:3:1,3:1:2', 2), untilDescribed('orders', 'Leader: 3'), until('healthy'));
+    return this.type(create('orders', '1:2:3,2:3:1,3:1:2', 2), untilDescribed('orders', 'Leader: 3'));
   }
 
-  /** Returns the output of the wait for the ISR. */
+  /** Returns the first answer of the wait for the ISR. */
   async restart(id: number): Promise<string> {
     const { edit, stop, start, readLog, awaitIsr } = this.blocks;
     const dropFinalNewline = 'text=$(cat "$FILE"); printf %s "$text" > "$FILE"';
     expect(await this.typeAt(id, dropFinalNewline, edit!)).toMatch(/^> auto.create.topics.enable=false$/m);
-    // On a busy machine, a voter can be late for a moment. The reader then asks again.
-    await expect.poll(() => this.typeAt(id, stop!), { timeout: 600_000 }).toMatch(/\nyes\ngone\n$/);
-    const waited = await this.typeAt(id, start!, awaitIsr!, readLog!);
-    expect(waited).toMatch(/^yes$/m);
+    expect(await this.type(this.blocks.askBrokers!)).toMatch(/^(?:.* \(id: \d .*-> \(\n){5}$/);
+    await this.expectLists({});
+    expect(await this.typeAt(id, stop!)).toMatch(/\ngone\n$/);
+    const waited = await this.typeAt(id, start!, awaitIsr!, untilEmpty(awaitIsr!), readLog!);
     expect(waited.match(/started/g)).toHaveLength(1);
     const settings = await this.type(`kafka configs --broker ${id} --describe --all`);
     expect(settings).toContain(' auto.create.topics.enable=false ');
@@ -116,24 +135,25 @@ export class Reader {
 
   /** Expects that each tool accepts the option for CLIENT_FILE, and reads the file. */
   async useClientFile(): Promise<void> {
-    const { electPreferred } = this.blocks;
-    const accepted = await this.type('echo client.id=reader > c.properties', 'CLIENT_FILE=c.properties', 'healthy');
-    expect(accepted).toBe('yes\n');
-    expect(await this.type('CLIENT_FILE=c.properties', `${electPreferred}; echo "exit $?"`)).toMatch(/^exit 0$/m);
-    expect(await this.type('CLIENT_FILE=missing.properties', 'healthy')).toMatch(/^NO: Cannot list the brokers/m);
+    const { askBrokers, askPartitions, electPreferred } = this.blocks;
+    const file = ['echo client.id=reader > c.properties', 'CLIENT_FILE=c.properties'];
+    expect(await this.type(...file, askBrokers!, askPartitions!)).toMatch(/^(?:.* \(id: .*\n){5}(?:[a-z-]+:\n){4}$/);
+    expect(await this.type(...file, `${electPreferred}; echo "exit $?"`)).toMatch(/^exit 0$/m);
+    expect(await this.type('CLIENT_FILE=missing.properties', askPartitions!)).toMatch(/^unavailable:\n.*missing/);
   }
 
   async giveLeadershipBack(): Promise<void> {
     const { electPreferred, checkLeaders } = this.blocks;
     expect(await this.type(checkLeaders!)).toMatch(/Partition: 2\tLeader: [12]\t.*\n[12] of 3 have/);
     const output = await this.type(electPreferred!, 'sleep 5', checkLeaders!);
-    expect(output).toMatch(/^yes\n.*Successfully completed .*\n3 of 3 have their preferred leader\n$/s);
+    expect(output).toMatch(/^Successfully completed .*\n3 of 3 have their preferred leader\n$/s);
   }
 
   async changeSetting(): Promise<void> {
     const { exampleSetting, readSetting, changeSetting, checkSetting } = this.blocks;
     const output = await this.type(exampleSetting!, readSetting!, changeSetting!, 'sleep 2', checkSetting!);
-    expect(output).toMatch(/^ +max.message.bytes=1048588 .*Completed .* max.message.bytes=2097152 .*\nyes\n$/s);
+    expect(output).toMatch(/^ +max.message.bytes=1048588 .*Completed .* max.message.bytes=2097152 /s);
+    expect(listsIn(output)).toEqual(emptyLists);
   }
 
   /** Gives a broker the name of a topic's setting. Returns the answer to the next change of that broker. */
@@ -148,30 +168,29 @@ export class Reader {
     const removal = 'kafka configs --broker 1 --alter --delete-config max.message.bytes';
     const repaired = await this.type(removal, 'sleep 2', rightName, change, 'sleep 2', read);
     expect(repaired).toMatch(/^(?:Completed .*\n){2} +log.retention.ms=999999999 /);
-    await this.type(until("can_stop 2 | grep 'differ in log.retention.ms'"));
     await this.type(removal.replace('max.message.bytes', 'log.retention.ms'));
     return nextChange;
   }
 
   async meetCrashedBroker(): Promise<void> {
-    const output = await this.signal(3, 'KILL', 'can_stop 1');
-    expect(output).toMatch(/\(id: 3 .*-> ERROR.*\nNO: A listed broker does not answer/);
-    await this.type(untilDescribed('orders', 'Partition: 2.Leader: 1'), until('healthy'));
-    expect(await this.type('can_stop 1')).toMatch(/^NO: (?:Only 1 of 3 voters|orders-0 has 2 of 3 in sync)/);
+    expect(await this.signal(3, 'KILL', this.blocks.askBrokers!)).toMatch(/\(id: 3 .*-> ERROR/);
+    const orders = ['orders-0', 'orders-1', 'orders-2'];
+    await this.expectLists({ 'at-min-isr': orders, 'under-replicated': orders });
     await this.start(3);
-    await this.type(until('can_stop 3'));
+    await this.expectLists({});
   }
 
   /** Broker 5 runs and has the record "one". Only broker 4 also has "two". */
   async endOutageSafely(): Promise<void> {
-    const { findOutage, start, awaitHealth } = this.blocks;
+    const { findOutage, start, checkRecovery } = this.blocks;
     await this.type(create('kept', '4:5', 1), write('kept', 'one'));
     await this.signal(5, 'TERM', write('kept', 'two'));
     await this.signal(4, 'TERM');
     await this.start(5);
     await this.type(untilDescribed('kept', 'Leader: none'));
-    expect(await this.type(findOutage!)).toMatch(/^NO: kept-0 has no leader.*\n\tTopic: kept\t.*(?:Isr|Elr): 4/);
-    expect(await this.typeAt(4, start!, awaitHealth!)).toMatch(/yes\n$/);
+    expect(await this.type(findOutage!)).toMatch(/^\tTopic: kept\t.*Leader: none.*(?:Isr|Elr): 4/);
+    const recovered = await this.typeAt(4, start!, untilEmpty(findOutage!), checkRecovery!);
+    expect(listsIn(recovered)).toMatchObject({ unavailable: [], 'under-min-isr': [] });
     expect(await this.type(readCommand('kept', 0))).toBe('one\ntwo\n');
     await this.deleteTopic('kept');
   }
@@ -192,16 +211,16 @@ export class Reader {
     await this.signal(5, 'KILL', untilDescribed('cut', 'Leader: 3.*Isr: 3(\t|$)'));
     await this.signal(3, 'KILL', untilDescribed('cut', 'Leader: none'));
     await this.start(4, 5);
-    expect(await this.type(this.blocks.findOutage!)).toMatch(/^NO: cut-0 has no leader/);
+    expect(await this.type(this.blocks.findOutage!)).toMatch(/^\tTopic: cut\t.*Leader: none/);
   }
 
   async electBestReplica(): Promise<void> {
-    const { putBestFirst, electUnclean, awaitHealth } = this.blocks;
+    const { putBestFirst, electUnclean, findOutage } = this.blocks;
     const partition = 'TOPIC=cut PARTITION=0';
     expect(await this.type(partition, 'BEST_FIRST=5,4,3', putBestFirst!)).toContain('Unknown broker id 3');
     expect(await this.type(partition, 'BEST_FIRST=5,4', putBestFirst!)).toContain('Leader: none\tReplicas: 5,4,3');
     expect(await this.type(partition, electUnclean!)).toContain('Successfully completed leader election (UNCLEAN)');
-    await this.type(awaitHealth!, untilDescribed('cut', 'Leader: 5.Replicas: 5,4.Isr'));
+    await this.type(untilEmpty(findOutage!), untilDescribed('cut', 'Leader: 5.Replicas: 5,4.Isr'));
     expect(await this.type(readCommand('cut', 0))).toBe('one\ntwo\n');
   }
 }

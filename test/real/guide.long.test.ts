@@ -7,6 +7,7 @@ import {
   producerCommand,
   Reader,
   readBusyTopic,
+  untilEmpty,
   withoutWarnings,
   write,
 } from '../docs/realClusterPage';
@@ -86,10 +87,9 @@ describe.each(['4.3-kraft', '2.8-zk'] as const)(
       );
     });
 
-    test('a topic without a replica to spare prevents the stop, until it has more', () =>
-      reader.giveWeakTopicMoreReplicas());
+    test('a topic without a replica to spare is listed, until it has more', () => reader.giveWeakTopicMoreReplicas());
 
-    test('one replica with a minimum of 2 is not healthy, and only 2.8 refuses its writes', async () => {
+    test('one replica with a minimum of 2 is listed, and only 2.8 refuses its writes', async () => {
       expect((await reader.meetMinimumAboveReplicas()).includes('NotEnoughReplicasException')).toBe(hasZooKeeper);
     });
 
@@ -123,26 +123,24 @@ describe.each(['4.3-kraft', '2.8-zk'] as const)(
       expect(counts.exceptions).not.toContain('NotEnoughReplicasException');
     });
 
-    test('a copy of the running cluster is safe to restart, and with KRaft also one from saved text', async () => {
+    test('a rehearsal finds no harm on a copy of the running cluster, or of its saved text', async () => {
       const commands = blocksOf('docs/guide/your-cluster.md')
         .find((block) => block.includes('> quorum.txt'))!
         .split('\n');
       // Kafka 2.8 lacks these two scripts.
       const offered = commands.filter((line) => !hasZooKeeper || !/get-offsets|metadata-quorum/.test(line));
       const save = offered.map((line) => line.replace('HOST', 'localhost').replace('> ', '> saved/'));
-      const safe = /^Verdict: safe$.*^exit 0$/ms;
-      const ofText = hasZooKeeper ? /^Verdict: unknown\n- With ZooKeeper, saved text.*^exit 1$/ms : safe;
-      // On a busy machine, a node can lag for a moment.
-      const poll = (...lines: readonly string[]) => expect.poll(() => reader.type(...lines), { timeout: 180_000 });
-      await poll('mkdir -p saved', ...save, copyAndRehearse('saved/*', 'restart')).toMatch(ofText);
-      await poll(copyAndRehearse('localhost:9092', 'restart')).toMatch(safe);
+      const noHarm = /^In the simulation, no partition went offline.*^exit 3$/ms;
+      expect(await reader.type('mkdir -p saved', ...save, copyAndRehearse('saved/*', 'restart'))).toMatch(noHarm);
+      expect(await reader.type(copyAndRehearse('localhost:9092', 'restart'))).toMatch(noHarm);
       const plan = reader.blocks.examplePlan!.replace('2, 1, 3', '1, 2, 4');
-      const verdict = await reader.type(plan, `${kafkaLab} rehearse reassign plan.json`);
-      expect(verdict.split('\n')[0]).toBe(`Verdict: safe${hasZooKeeper ? ' (free disk space was not checked)' : ''}`);
+      expect(await reader.type(plan, `${kafkaLab} rehearse reassign plan.json`)).toMatch(
+        /^In the simulation, the plan completed/,
+      );
     });
 
     test('an older bad line and a new log.dirs are found, and the log shows the reason', async () => {
-      const { checkFile, stop, start, readLog, awaitIsr } = reader.blocks;
+      const { checkFile, stop, start, readLog } = reader.blocks;
       await reader.signal(4, 'TERM');
       await reader.start(4);
       expect(await reader.typeAt(4, checkFile!)).toMatch(/\nunchanged\n$/);
@@ -158,51 +156,38 @@ describe.each(['4.3-kraft', '2.8-zk'] as const)(
         'while compgen -G "pids/broker-4.*"; do sleep 1; done',
       ];
       expect(await reader.typeAt(4, ...failedStart, readLog!, restore)).toMatch(/ERROR .*\n.*Invalid value 7d for/);
-      await reader.typeAt(4, start!, awaitIsr!);
+      await reader.start(4);
     });
 
-    test.runIf(hasZooKeeper)('a broker that the controller cannot reach gives no yes, and no safe copy', async () => {
-      const controller = /"brokerid":(\d)/.exec(await reader.type('zk get /controller'))![1];
-      const id = controller === '5' ? 4 : 5;
-      const address = `localhost:${9091 + id}`;
-      await reader.type(create('old', `1:2:${id}`, 2), write('old', 'one'), 'until can_stop 1; do sleep 2; done');
-      const stateOf = 'zk get /brokers/topics/old/partitions/0/state';
-      closeRelay.get(id)!();
-      // After a change of leader that it does not hear of, the broker cannot fetch, and leaves the ISR.
-      await reader.type(
-        reader.blocks.examplePlan!.replace('orders', 'old').replace('2, 1, 3', `2, 1, ${id}`),
-        'until kafka reassign-partitions --reassignment-json-file plan.json --execute; do sleep 2; done',
-        'until kafka leader-election --election-type preferred --topic old --partition 0; do sleep 2; done',
-        `until ${stateOf} | grep -E '"isr":.[12],[12]]'; do sleep 2; done`,
-        `SERVERS=${address}`,
-        `until kafka topics --describe | tee old.txt | grep 'Topic: old.*Isr: 1,2,${id}'; do :; done`,
-      );
-      const withOldList = await reader.type('kafka-topics.sh() { cat old.txt; }', 'can_stop 1');
-      expect(withOldList).toMatch(/^NO: ZooKeeper has other partitions or ISRs/);
-      expect(await reader.type('for try in $(seq 9); do can_stop 1; done')).toMatch(/^(?:NO: .*\n){9}$/);
-      for (const source of [address, 'localhost:9092'])
-        expect(await reader.type(copyAndRehearse(source, 'lose 3'))).toMatch(
-          new RegExp(`Verdict: not safe\n- These brokers have old metadata.*: ${id}\\.`),
+    test.runIf(hasZooKeeper)(
+      'a broker that the controller cannot reach lists old ISRs, and an import names it',
+      async () => {
+        const controller = /"brokerid":(\d)/.exec(
+          await reader.type('zookeeper-shell.sh localhost:2181 get /controller'),
+        )![1];
+        const id = controller === '5' ? 4 : 5;
+        const address = `localhost:${9091 + id}`;
+        await reader.type(create('old', `1:2:${id}`, 2), write('old', 'one'), untilEmpty(reader.blocks.awaitIsr!));
+        const stateOf = 'zookeeper-shell.sh localhost:2181 get /brokers/topics/old/partitions/0/state';
+        closeRelay.get(id)!();
+        // After a change of leader that it does not hear of, the broker cannot fetch, and leaves the ISR.
+        await reader.type(
+          reader.blocks.examplePlan!.replace('orders', 'old').replace('2, 1, 3', `2, 1, ${id}`),
+          'until kafka reassign-partitions --reassignment-json-file plan.json --execute; do sleep 2; done',
+          'until kafka leader-election --election-type preferred --topic old --partition 0; do sleep 2; done',
+          `until ${stateOf} | grep -E '"isr":.[12],[12]]'; do sleep 2; done`,
+          `SERVERS=${address}`,
+          `until kafka topics --describe | grep 'Topic: old.*Isr: 1,2,${id}'; do :; done`,
         );
-      closeRelay.set(id, openRelay(id));
-      await reader.type('until can_stop 1; do sleep 2; done');
-      await reader.deleteTopic('old');
-    });
-
-    test.runIf(!hasZooKeeper)('a broker that names only one controller prevents the stop of a voter', async () => {
-      const leader = Number(/LeaderId:\s+(\d)/.exec(await reader.type(reader.blocks.askQuorum!))![1]);
-      const onlyLeader = `echo controller.quorum.voters=${leader}@localhost:${19091 + leader} >> "$FILE"`;
-      await reader.signal(5, 'TERM', 'cp -p "$FILE" whole.properties', onlyLeader);
-      await reader.start(5);
-      await reader.type('until can_stop 4; do sleep 2; done');
-      // On a busy machine, a voter can be late for a moment.
-      await expect
-        .poll(() => reader.type(`can_stop ${leader}`), { timeout: 180_000 })
-        .toBe('NO: Broker 5 names only 1 of 3 controllers.\n');
-      await reader.signal(5, 'TERM', 'cp -p whole.properties "$FILE"');
-      await reader.start(5);
-      await reader.type(`until can_stop ${leader}; do sleep 2; done`);
-    });
+        for (const source of [address, 'localhost:9092'])
+          expect(await reader.type(copyAndRehearse(source, 'lose 3'))).toMatch(
+            new RegExp(`\n- These brokers have old metadata.*: ${id}\\.`),
+          );
+        closeRelay.set(id, openRelay(id));
+        await reader.expectLists({});
+        await reader.deleteTopic('old');
+      },
+    );
 
     test('the tools get the file for TLS or SASL', () => reader.useClientFile());
 
@@ -216,24 +201,25 @@ describe.each(['4.3-kraft', '2.8-zk'] as const)(
       expect(await reader.type(`kafka configs --entity-type brokers --entity-default ${change}`)).toMatch(/^Completed/);
     });
 
-    test('a broker that has just crashed prevents the next stop', () => reader.meetCrashedBroker());
+    test('the answers show a broker that has just crashed', () => reader.meetCrashedBroker());
 
-    test.runIf(!hasZooKeeper)('without a majority, both questions get a no', async () => {
+    test.runIf(!hasZooKeeper)('without a majority, the question about the quorum fails', async () => {
       expect(await reader.type(reader.blocks.askQuorum!)).toContain('LeaderId:');
+      expect(await reader.type(reader.blocks.askVoters!)).toMatch(/Lag.*LastCaughtUpTimestamp.*\n.*Leader/);
       await reader.signal(2, 'TERM');
       await reader.signal(3, 'KILL', 'sleep 10');
-      expect(await reader.type('{ healthy; can_stop 1; } 2> /dev/null')).toMatch(/^(?:.*-> ERROR.*\nNO: .*\n){2}$/);
       expect(await reader.type(`${reader.blocks.askQuorum} || echo failed`)).toMatch(/\nfailed\n$/);
       await reader.start(2, 3);
-      await reader.typeAt(3, reader.blocks.awaitIsr!);
+      await reader.expectLists({});
     });
 
-    test.runIf(hasZooKeeper)('without ZooKeeper, both questions get a no', async () => {
-      const ask = 'zookeeper-shell.sh localhost:2181 ls /brokers/ids';
+    test.runIf(hasZooKeeper)('without ZooKeeper, the question about it lists no broker', async () => {
+      const ask = reader.blocks.askZooKeeper!;
       expect(await reader.type(ask)).toContain('[1, 2, 3, 4, 5]');
       await reader.type(`kill -KILL "$(ls pids | sed -n 's/^zookeeper[.]//p')"`);
-      expect((await reader.type('healthy & can_stop 1; wait')).match(/^NO: Cannot list the topics/gm)).toHaveLength(2);
-      await reader.typeAt(3, 'launch zookeeper zookeeper-server-start zookeeper.properties', reader.blocks.awaitIsr!);
+      expect(await reader.type(ask)).not.toContain('[1, 2');
+      await reader.type('launch zookeeper zookeeper-server-start zookeeper.properties');
+      await reader.expectLists({});
     });
 
     test('the start of the last replica ends an outage without a loss', () => reader.endOutageSafely());
