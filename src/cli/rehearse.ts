@@ -1,4 +1,4 @@
-import { type Command, Option } from 'commander';
+import type { Command } from 'commander';
 import type { ReassignOptions } from '../features/advice/rehearse/reassign';
 import type { LossOptions, RehearseOptions } from '../features/advice/rehearse/rehearse';
 import type { CliContext } from '../features/common/command/context';
@@ -7,10 +7,6 @@ import { example } from './help';
 
 /** The page loads this code only when a visitor needs it. */
 const loadRehearsals = () => import('../features/advice/rehearse/rehearse');
-
-function anyVerdictOption(): Option {
-  return new Option('--no-require-safe', 'exit with code 0 also if the verdict is "not safe" or "unknown"');
-}
 
 /**
  * `kafka-lab rehearse`: runs a failure, a restart or a reassignment on a temporary copy of the cluster, and reports the
@@ -34,12 +30,8 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
       rack,
     ])
     .option('--all', 'print all lines of a long list')
-    .addOption(anyVerdictOption())
     .addOption(formatOption())
-    .addHelpText(
-      'after',
-      example('kafka-lab rehearse lose 3', 'kafka-lab rehearse lose 2 3 --no-require-safe --format json'),
-    )
+    .addHelpText('after', example('kafka-lab rehearse lose 3', 'kafka-lab rehearse lose 2 3 --format json'))
     .action(async (ids: readonly number[], options: LossOptions) =>
       (await loadRehearsals()).rehearseLoss(context, ids, options),
     );
@@ -50,7 +42,6 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
     .description('restart the brokers one after another, and show what is interrupted meanwhile')
     .option('--safe-order', 'choose the order: lagging brokers first, the controller last')
     .option('--all', 'print all lines of a long list')
-    .addOption(anyVerdictOption())
     .addOption(formatOption())
     .addHelpText(
       'after',
@@ -71,7 +62,6 @@ export function addRehearseCommand(program: Command, context: CliContext): void 
     .option('--throttle <bytes>', 'bytes per second that each broker may send and receive', wholeNumber(1))
     .option('--additional', 'start the plan although another reassignment is running')
     .option('--all', 'print all lines of a long list')
-    .addOption(anyVerdictOption())
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab rehearse reassign plan.json --throttle 50000000'))
     .action(async (plan: string, options: RehearseOptions & ReassignOptions) =>

@@ -37,7 +37,8 @@ try {
   run('kafka-lab broker stop 2');
   const bytes = readdirSync(home).reduce((sum, name) => sum + statSync(join(home, name)).size, 0);
   console.log(`the cluster's folder: ${Math.round(bytes / 1e6)} MB (goal: 60 MB for a million records)`);
-  for (const command of ['explain', 'rehearse lose 3 --no-require-safe', 'snapshot save loaded', 'ledger --summary'])
+  console.log(`rehearse lose 3: ${run('kafka-lab rehearse lose 3', [0, 1])}`);
+  for (const command of ['explain', 'snapshot save loaded', 'ledger --summary'])
     console.log(`${command}: ${run(`kafka-lab ${command}`)}`);
   console.log(`share, which refuses more than 50 MB of records: ${run('kafka-lab share', [0, 1])}`);
 } finally {

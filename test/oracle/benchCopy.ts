@@ -54,7 +54,8 @@ async function measure(home: 'home' | 'copy', command: string): Promise<void> {
     spawn('bash', ['--norc', '-c', line], { cwd: original.folder, env, stdio: 'inherit' }),
     'close',
   );
-  if (code !== 0) throw new Error(`${command} failed`);
+  // A rehearsal on an imported cluster exits with 1 after harm, and otherwise with 3.
+  if (!(command.includes(' rehearse ') ? [1, 3] : [0]).includes(code)) throw new Error(`${command} failed`);
 }
 
 /** The speed of a shared computer changes, so figures of two runs are comparable only with this fixed work. */
@@ -72,9 +73,9 @@ try {
   // After a check, each command reads all logs until one stores the clock. Without the wait, chance would decide that.
   await sleep(checkIntervalMs);
   await measure('copy', describeOne);
-  await measure('copy', 'kafka-lab rehearse lose 3 --no-require-safe');
-  await measure('copy', 'kafka-lab rehearse reassign plan.json --throttle 50000000 --no-require-safe');
-  await measure('copy', 'kafka-lab rehearse restart {100..129} --no-require-safe');
+  await measure('copy', 'kafka-lab rehearse lose 3');
+  await measure('copy', 'kafka-lab rehearse reassign plan.json --throttle 50000000');
+  await measure('copy', 'kafka-lab rehearse restart {100..129}');
   await measure('copy', 'kafka-lab clock manual');
   await measure('copy', describeOne);
   await measure('home', fixedWork);

@@ -40,7 +40,7 @@ const kraft: readonly Step[] = [
   'kafka-lab status --all --format json',
   'kafka-lab status --topic t1',
   'kafka-lab metrics',
-  ['kafka-lab rehearse lose 1 --no-require-safe', 'whole-cluster'],
+  ['kafka-lab rehearse lose 1', 'whole-cluster'],
   ['kafka-lab tolerance', 'many-passes'],
   ['kafka-lab broker start 2', 'whole-cluster'],
   ['kafka-lab settle', 'whole-cluster'],
@@ -61,7 +61,7 @@ const kraft: readonly Step[] = [
   ['kafka-lab metadata log --from 1000', 'whole-cluster'],
   ['kafka-lab verify', 'whole-cluster'],
   ['kafka-lab verify --format json', 'whole-cluster'],
-  'kafka-lab rehearse reassign plan.json --no-require-safe',
+  'kafka-lab rehearse reassign plan.json',
   `${kafkaTopics} --list`,
   `${kafkaTopics} --describe`,
   `kafka-get-offsets ${bootstrap}`,
@@ -153,7 +153,7 @@ const zooKeeper: readonly Step[] = [
   'kafka-lab status',
   ['kafka-lab log 1', 'many-passes'],
   ['kafka-lab verify', 'whole-cluster'],
-  ['kafka-lab rehearse restart --no-require-safe', 'many-passes'],
+  ['kafka-lab rehearse restart', 'many-passes'],
   ['kafka-lab broker stop 2', 'whole-cluster'],
   ['kafka-lab broker start 2', 'whole-cluster'],
   'kafka-lab zookeeper stop',
@@ -222,6 +222,7 @@ export class MeasuredCluster {
 
 /** Kafka's tools, `share` and `open` also write to standard error if they succeed. */
 function requireSuccess(command: string, { exitCode, stderr }: Answer): void {
-  if (exitCode !== 0 || (/^kafka-lab (?!share|open)/.test(command) && stderr !== ''))
+  const hasFoundHarm = command.startsWith('kafka-lab rehearse') && exitCode === 1;
+  if ((exitCode !== 0 && !hasFoundHarm) || (/^kafka-lab (?!share|open)/.test(command) && stderr !== ''))
     throw new Error(`${command} ended with ${exitCode}: ${stderr}`);
 }

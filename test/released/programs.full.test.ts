@@ -51,7 +51,8 @@ test("the README's script is a test that sees the failover", () => {
   expect([stdout.match(/Leader: \d/g), stderr, exitCode]).toEqual([['Leader: 1', 'Leader: 2'], '', 0]);
 });
 
-const [script, firstTest, variations, setUp, polling, exporting, toLab, inOwnShell, standIn] = blocksOf('scripts', 'sh');
+const shellBlocks = blocksOf('scripts', 'sh');
+const [script, firstTest, variations, setUp, polling, exporting, toLab, inOwnShell, standIn] = shellBlocks;
 const golden = blocksOf('scripts', 'text')[0]!;
 
 test('a golden file still matches, also in the workflow, and its script becomes a lab', () => {
@@ -96,16 +97,20 @@ test.runIf(hasBats)('the bats file passes', () => {
 const withoutOwnSentences = (runbook: string): string =>
   runbook.replace(/^(\$ (?:.*[;&] )?kafka-lab .*\n)(?:(?!\$ |> |```|\[exit code).*\n)*/gm, '$1');
 
+/** The upgrade steps of the changelog that the console blocks of a guide need. */
+const upgradeSteps: Readonly<Record<string, (blocks: string) => string>> = {
+  'your-cluster': (blocks) => blocks.replace("-e Verdict -e 'partition below'", "'^In the simulation'"),
+};
+
 const runbooks = namesIn(join(projectFolder, 'test/released/programs'))
   .map((name) => name.replace('.md', ''))
   .filter((guide) => hasChanged(guide, 'console'));
 
 test.each(runbooks)('the console blocks of %s give the same results as a runbook', (guide) => {
   const sandbox = newSandbox();
-  const [path, text] = [
-    join(sandbox.folder, 'old.md'),
-    `\`\`\`console\n${blocksOf(guide, 'console').join('')}\`\`\`\n`,
-  ];
+  const blocks = blocksOf(guide, 'console').join('');
+  const path = join(sandbox.folder, 'old.md');
+  const text = `\`\`\`console\n${upgradeSteps[guide]?.(blocks) ?? blocks}\`\`\`\n`;
   writeFileSync(path, text);
   const answer = sandbox.run('kafka-lab lab run old.md --yes --shell --update');
   expect(answer, answer.stdout).toMatchObject({ stderr: '', exitCode: 0 });

@@ -40,7 +40,7 @@ test('commands replace and remove the cluster', async (computer) => {
   );
   await play(
     computer,
-    'kafka-lab rehearse restart --no-require-safe',
+    'kafka-lab rehearse restart',
     'kafka-lab tolerance a',
     'kafka-lab broker kill 1',
     'kafka-lab settle',

@@ -22,7 +22,7 @@ const mayUseEnglish: Readonly<Record<string, readonly string[]>> = {
     ...below('features/common', 'checks/check command/printing/claimData'),
     ...below('features/views', 'events ledger/ledger replication/show status/status'),
     ...below('features/advice/explain', 'names cluster/brokerPage cluster/clusterPage cluster/group logLines/lines'),
-    ...below('features/advice', 'rehearse/verdict tolerance/report/report'),
+    ...below('features/advice', 'rehearse/findings tolerance/report/report'),
     ...below('features/course/labs/commands', 'labJson lint runReal'),
     ...below('features/course', 'drills/commands/finish exams/grading practice/commands/printer'),
     ...below('features/waysIn', 'scripts/testData'),

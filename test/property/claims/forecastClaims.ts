@@ -130,9 +130,10 @@ function addsOnlySteps(forSeveral: readonly Fix[], forOne: readonly Fix[]): bool
 export async function judgeRehearsal({ cluster, status, expect, skip, watch }: Hearing): Promise<void> {
   const { leader, answers, topic, partition } = cluster.state();
   if (!answers) return;
-  const { out, exitCode } = await cluster.run(`kafka-lab rehearse lose ${leader} --no-require-safe --format json`);
-  if (status.zooKeeperFailure) return expect('nothing is rehearsed without ZooKeeper', exitCode !== 0, out);
-  if (exitCode !== 0) return skip('the rehearsal is refused');
+  const { out, exitCode } = await cluster.run(`kafka-lab rehearse lose ${leader} --format json`);
+  if (status.zooKeeperFailure)
+    return expect('nothing is rehearsed without ZooKeeper', exitCode !== 0 && out === '', out);
+  if (out === '') return skip('the rehearsal is refused');
   const refusing = /already fail or wait in [^:]*: ([^"]*)/.exec(out)?.[1]?.split(', ') ?? [];
   for (const [, name, number] of refusing
     .map((each) => /^([tu])-(\d+)$/.exec(each))
@@ -149,7 +150,7 @@ export async function judgeRehearsal({ cluster, status, expect, skip, watch }: H
     });
   }
   const claim = watch('rehearse lose', JSON.parse(out).data);
-  const { partitions, verdict, hasController, offline, belowMinIsr, waiting, interrupted, lostRecords } = claim;
+  const { partitions, hasController, offline, belowMinIsr, waiting, interrupted, lostRecords } = claim;
   const outage = partitions.find((each) => each.topic === topic && each.partition === partition);
   await cluster.withCopy(async (copy) => {
     await copy.run(`kafka-lab broker kill ${leader}`);
@@ -163,7 +164,11 @@ export async function judgeRehearsal({ cluster, status, expect, skip, watch }: H
       expect('a partition is interrupted only temporarily', copy.state().answers && counted > 0, outage);
     if (outage?.withoutLeaderMs === null)
       expect('a rehearsed loss takes a partition offline', !copy.clientsReachLeader && offline > 0, outage);
-    if (verdict === 'safe')
-      expect('writes work after a safe rehearsal', copy.state().answers && (await copy.confirmsWrite()), outage);
+    if (exitCode === 0)
+      expect(
+        'writes work after a rehearsal without harm',
+        copy.state().answers && (await copy.confirmsWrite()),
+        outage,
+      );
   });
 }

@@ -8,12 +8,12 @@ export async function judgeRestart(hearing: Hearing): Promise<void> {
   const { cluster, status, expect, skip } = hearing;
   const { leader, answers } = cluster.state();
   if (!answers) return;
-  const { out, exitCode } = await cluster.run(`kafka-lab rehearse restart ${leader} --no-require-safe`);
-  if (exitCode !== 0) return skip('the rehearsal is refused');
+  const { out } = await cluster.run(`kafka-lab rehearse restart ${leader}`);
+  if (out === '') return skip('the rehearsal is refused');
   const text = out.replaceAll(/\s+/g, ' ');
   if (text.includes('when the throttled replicas have caught up')) await judgeThrottle(hearing, text);
-  if (!text.includes('No further partition goes offline or under min ISR')) return;
-  const namesWait = /The restarts begin after|apply only after/.test(text);
+  if (!text.includes('no partition went offline or under min ISR')) return;
+  const namesWait = /The restarts begin after|applies only after/.test(text);
   await cluster.withCopy(async (copy) => {
     await copy.run(`kafka-lab broker stop ${leader}`);
     const isHarmed = (await copy.status()).problems.underMinIsr > status.problems.underMinIsr;

@@ -39,7 +39,7 @@ export const claimKinds = {
   'nothing is rehearsed without ZooKeeper': 'rare',
   'writes already fail or wait': 'common',
   'a partition is interrupted only temporarily': 'rare',
-  'writes work after a safe rehearsal': 'rare',
+  'writes work after a rehearsal without harm': 'rare',
   'a rehearsal says whether a controller remains': 'common',
   'a rehearsal names its lost records': 'common',
   'a rehearsed loss takes a partition offline': 'common',
@@ -94,8 +94,8 @@ const unjudged = {
   elsewhere: { 'explain PARTITION': ['effects', 'risks'], 'rehearse lose': ['risks'] },
   // `property/mixed` judges it.
   mixed: { explain: ['otherCauses'] },
-  // Free text. Only the scenarios of explain and rehearse test it.
-  text: { 'explain PARTITION': ['linkWarnings', 'notes'], explain: ['notes'], 'rehearse lose': ['unknowns'] },
+  // Free text. Only the scenarios of explain test it.
+  text: { 'explain PARTITION': ['linkWarnings', 'notes'], explain: ['notes'] },
 };
 const knownUnjudged = Object.values(unjudged)
   .flatMap((byCommand) => Object.entries(byCommand))

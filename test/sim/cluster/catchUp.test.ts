@@ -144,9 +144,9 @@ test('a rehearsal waits after each start, and does not count on a broker that is
   await startBehind();
   await lab('clock advance 44s');
   for (const action of ['restart', 'lose 2'])
-    expect(await lab(`rehearse ${action} --no-require-safe`)).toContain('not safe');
+    expect(await user.outputOf(`kafka-lab rehearse ${action}`, { exitCode: 1 })).toContain('is still catching up');
   await lab('settle', 'replication catch-up 5m');
-  expect(await lab('rehearse restart')).toContain('under min ISR when these brokers restart: 1, 2, 3');
+  expect(await lab('rehearse restart')).toContain('under min ISR during the restart of brokers 1, 2, 3');
 });
 
 test('a migration waits after each start', async () => {

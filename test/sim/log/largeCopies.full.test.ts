@@ -159,7 +159,7 @@ test('while a large copy runs, rehearse reassign needs --additional, as the tool
   writeFileSync(join(lab.home, 'plan.json'), plan);
   const rehearse = `kafka-lab rehearse reassign ${join(lab.home, 'plan.json')}`;
   expect((await lab.expectExit(1, rehearse)).err).toContain('Use --additional');
-  expect(await lab.outputOf(`${rehearse} --additional`)).toContain('Verdict: safe');
+  expect(await lab.outputOf(`${rehearse} --additional`)).toContain('the plan completed');
   expect((await lab.expectExit(1, reassign('--execute'))).out).toContain('Use --additional');
 });
 

@@ -148,7 +148,7 @@ test.each([10_000, 100])('rehearse predicts the duration at %i bytes/s', async (
   const lab = await clusterWith40Batches();
   writeFileSync(join(lab.home, 'plan.json'), planOf('1,2,3'));
   const rehearsed = await lab.ok(
-    `kafka-lab rehearse reassign ${join(lab.home, 'plan.json')} --throttle ${rate} --no-require-safe --format json`,
+    `kafka-lab rehearse reassign ${join(lab.home, 'plan.json')} --throttle ${rate} --format json`,
   );
   await lab.ok(move('1,2,3', rate));
   expect(secondsToEnd(lab)).toBe(Math.round(JSON.parse(rehearsed).data.durationMs / 1000));

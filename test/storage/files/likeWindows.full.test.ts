@@ -69,7 +69,7 @@ describe('no command removes or replaces an open file', () => {
 
   test('rehearsals, explanations and links', async () => {
     const windows = new LikeWindows();
-    await play(windows, init, create('a'), 'kafka-lab rehearse restart --no-require-safe', 'kafka-lab broker kill 1');
+    await play(windows, init, create('a'), 'kafka-lab rehearse restart', 'kafka-lab broker kill 1');
     await play(windows, 'kafka-lab settle', 'kafka-lab explain');
     const link = (await play(windows, 'kafka-lab share')).match(/\S{40,}/)![0];
     await play(windows, `kafka-lab open ${link} --yes`, 'kafka-lab open --back');

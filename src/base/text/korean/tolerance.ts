@@ -86,13 +86,6 @@ export const toleranceSentences = {
     '투표 노드 과반수가 한 랙에 있지는 않다고 가정합니다. 랙 지정: --controller-racks a,b,c',
   'The search leaves out that {0} failures are enough if they hit the voters and one broker.':
     '투표 노드와 브로커 한 대에 장애가 나면 {0}번으로도 멈추는데, 이 경우는 탐색하지 않습니다.',
-  'These brokers share a host, so one power failure can hit several: {0}':
-    '다음 브로커는 같은 호스트를 쓰므로 정전 한 번에 여러 대가 죽을 수 있습니다: {0}',
-  "Voters run on the brokers' machines. Power failures that can stop a broker and all elections: {0}":
-    '투표 노드가 브로커와 같은 서버에서 실행 중입니다. 정전 {0}번이면 브로커가 죽고 리더 선출도 멈출 수 있습니다.',
-  'The imported cluster lacks the racks of some brokers.': '가져온 클러스터에 일부 브로커의 랙 정보가 없습니다.',
-  'kafka-lab assumes the ELR, which an upgraded cluster may lack. An import from the running cluster reads it.':
-    'ELR이 켜져 있다고 가정했지만, 업그레이드한 클러스터에서는 꺼져 있을 수 있습니다. 실행 중인 클러스터에서 직접 가져오면 실제 값을 읽습니다.',
   'The imported cluster lacks {0}, so commits are not counted.':
     '가져온 클러스터에 {0}{이/가} 없어 오프셋 커밋은 세지 않았습니다.',
   'Groups cannot work now, because {0} needs {1} running brokers.':

@@ -1,4 +1,4 @@
-/** What a copy of a real cluster knows, and the verdicts of `kafka-lab rehearse`. */
+/** What a copy of a real cluster knows, and the problems that `kafka-lab rehearse` names. */
 export const verdictSentences = {
   'parts of the source that could not be read': '원본에서 읽지 못한 부분',
   'the full list of topics': '전체 토픽 목록',
@@ -6,14 +6,10 @@ export const verdictSentences = {
   'the rates of replication throttles': '복제 스로틀 속도',
   'Broker {0} is the target of a reassignment. The text does not show whether it runs, so kafka-lab assumes it.':
     '브로커 {0}{은/는} 재할당 대상입니다. 텍스트만으로는 실행 중인지 알 수 없어 실행 중이라고 가정했습니다.',
-  'These nodes lag behind the KRaft leader, or have stopped fetching: {0}. They may fail to vote or drop out.':
-    'KRaft 리더보다 뒤처졌거나 fetch를 멈춘 노드: {0}. 투표할 수 있는지, 클러스터에 남아 있을지는 알 수 없습니다.',
   'At {0} bytes per second, broker {1} sends no records, because its empty answers to followers use up that rate.':
     '초당 {0}바이트는 팔로워에게 보내는 빈 응답만으로 소진되므로 {1}번 브로커가 레코드를 보내지 못합니다.',
   'A replication throttle of {0} bytes per second can keep broker {1} out of the ISR of {2}. Remove it first.':
     '초당 {0}바이트의 복제 스로틀 때문에 브로커 {1}{이/가} {2}의 ISR에 오랫동안 들어오지 못할 수 있습니다. 스로틀을 먼저 제거하세요.',
-  'As the leader of {0}, broker {1} refuses a write with acks=all: {2}':
-    '브로커 {1}{이/가} {0}의 리더가 되면 acks=all 쓰기를 거부합니다: {2}',
   'which brokers answer': '응답하는 브로커',
   'which nodes are controllers': '컨트롤러 역할을 맡은 노드',
   'which controllers run': '실행 중인 컨트롤러',
@@ -22,32 +18,13 @@ export const verdictSentences = {
   'log directories and sizes': '로그 디렉터리와 크기',
   'end offsets': '끝 오프셋',
   'consumer groups': '컨슈머 그룹',
-  'An earlier kafka-lab imported this cluster, and read fewer facts than a verdict needs. Import it again.':
-    '이전 버전의 kafka-lab으로 가져온 클러스터라 판정에 필요한 정보가 부족합니다. 다시 가져오세요.',
   'Assumed, not read: {0}': '읽지 못해 가정한 정보: {0}',
   'Missing in the imported cluster: {0}': '가져온 클러스터에 없는 정보: {0}',
-  'Some lines or answers could not be read. Correct what kafka-lab init reported, and import the cluster again.':
-    '일부 줄이나 응답을 읽지 못했습니다. kafka-lab init이 알려 준 문제를 고친 뒤 클러스터를 다시 가져오세요.',
   'The source is filtered or incomplete. It lacks topics, healthy partitions or their settings.':
     '원본이 필터링되었거나 불완전합니다. 일부 토픽, 정상 파티션 또는 설정이 빠져 있습니다.',
-  'kafka-lab assumes that the text has all topics. Nothing in the text confirms this.':
-    '텍스트에 모든 토픽이 있다고 가정했습니다. 텍스트만으로는 이를 확인할 수 없습니다.',
-  'The controllers are an assumption. If your brokers are controllers too, the quorum can be lost.':
-    '컨트롤러 구성은 가정한 것입니다. 브로커가 컨트롤러를 겸한다면 쿼럼이 깨질 수 있습니다.',
   'This is an imported cluster, without the records, the history and the epochs of the real one.':
     '실제 클러스터에서 가져온 클러스터입니다. 원본의 레코드, 이력, 에포크는 없습니다.',
   'Not understood, and left out: {0}': '해석하지 못해 제외한 줄: {0}',
-  'It is unknown why these brokers are out of sync, and whether they catch up: {0}':
-    '뒤처진 이유와 따라잡을 수 있는지를 알 수 없는 브로커: {0}',
-  'It is unknown whether these brokers are down or only cut off: {0}. Bring them back first.':
-    '죽었는지 연결만 끊겼는지 알 수 없는 브로커: {0}. 먼저 복구하세요.',
-  'The real cluster was reassigning {0}. It is unknown whether that has finished.':
-    '실제 클러스터는 {0}{을/를} 재할당하던 중이었습니다. 끝났는지는 알 수 없습니다.',
-  'Verdict: safe': '판정: 안전함',
-  'Verdict: not safe': '판정: 안전하지 않음',
-  'Verdict: unknown': '판정: 알 수 없음',
-  'Run these commands on the real cluster, and import it again with their output:':
-    '실제 클러스터에서 다음 명령을 실행하고, 그 출력을 넣어 다시 가져오세요:',
   'Writes with acks=all already fail or wait in {0}: {1}': '{0}에서 acks=all 쓰기가 이미 실패하거나 대기 중입니다: {1}',
   '{0} cannot reach broker {1}: {2}': '{0}{이/가} 브로커 {1}에 연결할 수 없습니다: {2}',
   'A link of broker {0} is slow': '브로커 {0}의 네트워크 연결이 느립니다',
@@ -57,8 +34,6 @@ export const verdictSentences = {
     '투표 노드가 죽어 있어 재시작하면 KRaft 쿼럼이 깨지는 브로커: {0}. {1}{을/를} 먼저 시작하세요.',
   'The cluster has no controller while one of these brokers restarts: {0}. It has too few controllers.':
     '재시작하는 동안 컨트롤러가 없어지는 브로커: {0}. 컨트롤러 수가 부족합니다.',
-  'The results below apply only after the reassignment has finished.': '아래 결과는 재할당이 끝난 뒤에만 유효합니다.',
-  'Also unknown:': '그 밖에 알 수 없는 것:',
   'Broker {0} is still catching up. Wait until it is in sync.':
     '브로커 {0}{이/가} 아직 따라잡는 중입니다. 동기화될 때까지 기다리세요.',
   'The best order that kafka-lab found: {0}': '찾은 순서 중 가장 나은 순서: {0}',
@@ -95,8 +70,6 @@ export const verdictSentences = {
     'kafka-server-stop이 이 서버의 브로커를 모두 종료했습니다: {0}. 뒤에 적은 숫자는 무시됩니다.',
   "kafka-lab's drawing:": 'kafka-lab이 그린 그림:',
   'An existing problem: {0}': '이미 있는 문제: {0}',
-  'exit with code 0 also if the verdict is "not safe" or "unknown"':
-    '판정이 "안전하지 않음"이나 "알 수 없음"이어도 종료 코드 0으로 끝냅니다',
   'This {0} is simulated by kafka-lab, and the PATH also has a real Kafka in {1}':
     '이 {0}{은/는} kafka-lab의 시뮬레이션이며, PATH에는 실제 Kafka({1})도 있습니다',
   'Call the real tool by its path. To use the simulated cluster of a parent folder, set KAFKA_LAB_HOME to {0}':
@@ -104,30 +77,15 @@ export const verdictSentences = {
   'This result is about the cluster of a lab or a link, and not about your imported cluster.':
     '이 결과는 가져온 클러스터가 아니라 실습이나 링크의 클러스터에 대한 것입니다.',
   'the settings of brokers and topics': '브로커와 토픽의 설정',
-  'The imported cluster lacks settings that may change a result: {0}':
-    '결과에 영향을 줄 수 있지만 가져오지 않은 설정: {0}',
   "These brokers have old metadata, so the controller may not reach them: {0}. Read the controller's log.":
     '메타데이터가 오래된 브로커: {0}. 컨트롤러가 연결하지 못하고 있을 수 있으니 컨트롤러 로그를 확인하세요.',
-  'An authorizer hides the topics that the user may not describe. Only the log directories show them.':
-    'Authorizer가 조회 권한이 없는 토픽을 숨깁니다. 이런 토픽은 로그 디렉터리에서만 보입니다.',
   'metadata of brokers': '브로커의 메타데이터',
   'no controller answers': '응답하는 컨트롤러가 없음',
   'Broker {0} needs {1} for this plan, but has only {2} of free space':
     '브로커 {0}에는 이 계획에 {1}{이/가} 필요하지만 여유 공간이 {2}뿐입니다',
-  '{0} of broker {1} has only {2} of free space, and may get more. Name a directory with room in log_dirs.':
-    '브로커 {1}의 {0}에는 여유 공간이 {2}뿐인데 그보다 많은 데이터가 배치될 수 있습니다. log_dirs에 여유가 있는 디렉터리를 지정하세요.',
-  'free disk space was not checked': '디스크 여유 공간은 확인하지 않음',
-  'With ZooKeeper, saved text cannot show whether a broker reports old ISRs. Import the running cluster: {0}':
-    'ZooKeeper 모드에서는 저장한 텍스트만으로 오래된 ISR을 응답하는 브로커가 있는지 알 수 없습니다. 실행 중인 클러스터에서 가져오세요: {0}',
   'Broker {0} can become the leader of {1}, and has other settings for it than broker {2}: {3}.':
     '브로커 {0}{이/가} {1}의 리더가 될 수 있는데, 이 토픽에 적용되는 설정이 브로커 {2}{과/와} 다릅니다: {3}.',
   'Make the brokers agree, or give the topic its own value.': '브로커의 설정을 맞추거나 토픽에 값을 직접 지정하세요.',
-  'These brokers advertise localhost among real names, or the address of another broker: {0}':
-    '다음 브로커는 다른 브로커와 달리 localhost를 광고하거나, 다른 브로커와 같은 주소를 광고합니다: {0}',
   'These controllers die with the machines of the rack: {0}':
     '이 랙의 서버에서 실행 중인 다음 컨트롤러도 함께 죽습니다: {0}',
-  'It is unknown whether a majority of the voters runs outside this rack. Give their racks: {0}':
-    '투표 노드의 과반수가 이 랙 밖에 있는지 알 수 없습니다. 투표 노드의 랙을 지정해 확인하세요: {0}',
-  'A topic lists throttled replicas, but no rate was imported. If no reassignment needs that list, remove it.':
-    '스로틀 대상 레플리카가 지정된 토픽이 있지만 그 속도는 가져오지 않았습니다. 재할당에 쓰는 목록이 아니라면 제거하세요.',
 } as const;

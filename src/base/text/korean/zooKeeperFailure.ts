@@ -10,8 +10,8 @@ export const zooKeeperFailureSentences = {
   '{0}. It can decide nothing without ZooKeeper': '{0}. ZooKeeper 없이는 아무것도 결정할 수 없음',
   '{0} is running, but cannot register without ZooKeeper':
     '{0}{은/는} 실행 중이지만 ZooKeeper가 없어 등록할 수 없습니다',
-  '{0}. A rehearsal needs a working ZooKeeper, because no change is safe without it.':
-    '{0}. ZooKeeper 없이는 어떤 변경도 안전하지 않으므로, 리허설을 하려면 ZooKeeper가 정상이어야 합니다.',
+  '{0}. A rehearsal needs a working ZooKeeper, because no leader and no ISR changes without it.':
+    '{0}. ZooKeeper 없이는 리더와 ISR이 바뀌지 않으므로, 리허설에는 정상 동작하는 ZooKeeper가 필요합니다.',
   '{0} lets ZooKeeper fail. --real cannot do that':
     '{0}에는 ZooKeeper 장애가 있습니다. --real은 이 장애를 지원하지 않습니다',
   '{0}, and the cluster cannot notice it without ZooKeeper': '{0}. ZooKeeper가 없어 클러스터가 알아차리지 못합니다',

@@ -1,15 +1,13 @@
 import { groupBy } from '../../../base/protocol/perTopic';
 import { partitionText } from '../../../base/protocol/topicPartition';
 import type { Phrase } from '../../../base/text/phrase';
-import { cordonedDirsOf } from '../../../sim/cluster/cordons';
 import { parsePartitionList } from '../../../sim/cluster/zookeeper/reassignmentZnode';
 import { bytesOfLog } from '../../../sim/log/segments';
 import type { Partition } from '../../../sim/model/cluster';
 import { findPartition } from '../../../sim/model/findPartition';
-import { knowledgeOf, type SharedDisk } from '../../../sim/model/knowledge';
+import { knowledgeOf } from '../../../sim/model/knowledge';
 import { logDirsOf } from '../../../sim/model/logDirs';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
-import type { Unknown } from '../../common/command/cluster/copyDoubts';
 import { sizeText } from './layout';
 import type { Follower } from './throttles';
 
@@ -22,7 +20,7 @@ export interface Arrival extends Follower {
 }
 
 /** A replica for which a plan names a log directory. */
-export interface PlacedReplica extends Follower {
+interface PlacedReplica extends Follower {
   readonly dir: string;
 }
 
@@ -33,16 +31,8 @@ interface Need {
   readonly dir: string | undefined;
 }
 
-/** Whether a plan fits on the disks of a real cluster. */
-export interface SpaceCheck {
-  readonly risks: Phrase[];
-  readonly unknowns: Unknown[];
-  /** A real broker gets data, and has not reported its free space. */
-  isUnchecked: boolean;
-}
-
 /** The replicas of a plan whose entry in `log_dirs` is not "any". */
-export function placedReplicas(view: StoredCluster, plan: string): readonly PlacedReplica[] {
+function placedReplicas(view: StoredCluster, plan: string): readonly PlacedReplica[] {
   const placed: PlacedReplica[] = [];
   for (const { json, ...name } of parsePartitionList(plan)) {
     const partition = findPartition(view, name);
@@ -59,46 +49,13 @@ export function placedReplicas(view: StoredCluster, plan: string): readonly Plac
   return placed;
 }
 
-export function checkSpace(
-  view: StoredCluster,
-  arrivals: readonly Arrival[],
-  placed: readonly PlacedReplica[],
-): SpaceCheck {
-  const check: SpaceCheck = { risks: [], unknowns: [], isUnchecked: false };
-  const knowledge = knowledgeOf(view);
-  if (!knowledge) return check;
-  const allNeeds = needsOf(view, arrivals, placed);
-  for (const [broker, needs] of groupBy(allNeeds, (need) => need.broker)) {
-    const freeByDir = freeBytesOf(view, broker);
-    if (freeByDir.size === 0) check.isUnchecked = true;
-    else addProblem(check, broker, needs, freeByDir, cordonedDirsOf(view, view.node(broker)!));
-  }
-  if (check.risks.length > 0) return check;
-  for (const disk of knowledge.sharedDisks ?? []) check.unknowns.push(...sharedDiskUnknowns(view, disk, allNeeds));
-  return check;
-}
-
-function sharedDiskUnknowns(
-  view: StoredCluster,
-  { dirs, repeatedBytes }: SharedDisk,
-  needs: readonly Need[],
-): readonly Unknown[] {
-  const mayArrive = (need: Need) =>
-    dirs.some(({ broker, path }) => broker === need.broker && (need.dir ?? path) === path);
-  const bytes = sum(needs.filter(mayArrive).map((need) => need.bytes));
-  if (bytes === 0) return [];
-  const free = Math.max(
-    0,
-    sum(dirs.map(({ broker, path }) => freeBytesOf(view, broker).get(path) ?? 0)) - repeatedBytes,
-  );
-  if (bytes <= free) return [];
-  const text: Phrase = [
-    'Brokers {0} have one host, and may share a disk. The plan needs {1} of it, but only {2} is free.',
-    [...new Set(dirs.map(({ broker }) => broker))].join(', '),
-    sizeText(bytes),
-    sizeText(free),
-  ];
-  return [{ fact: 'freeSpace', text, commands: [] }];
+/** The brokers on whose disks a plan does not fit. */
+export function spaceRisks(view: StoredCluster, arrivals: readonly Arrival[], plan: string): readonly Phrase[] {
+  if (!knowledgeOf(view)?.dirCapacities) return [];
+  const needsByBroker = groupBy(needsOf(view, arrivals, placedReplicas(view, plan)), (need) => need.broker);
+  return [...needsByBroker]
+    .map(([broker, needs]) => shortageOf(broker, needs, freeBytesOf(view, broker)))
+    .filter((risk) => risk !== undefined);
 }
 
 const sum = (numbers: Iterable<number>): number => [...numbers].reduce((total, each) => total + each, 0);
@@ -115,50 +72,27 @@ function needsOf(view: StoredCluster, arrivals: readonly Arrival[], placed: read
   ];
 }
 
-function addProblem(
-  { risks, unknowns }: SpaceCheck,
+/** @param freeByDir empty if the broker has not reported its free space */
+function shortageOf(
   broker: number,
   needs: readonly Need[],
   freeByDir: ReadonlyMap<string, number>,
-  cordonedDirs: readonly string[],
-): void {
-  const bytesWhere = (isCounted: (dir: string | undefined) => boolean) =>
-    sum(needs.filter(({ dir }) => isCounted(dir)).map(({ bytes }) => bytes));
-  const shortage = (bytes: number, free: number): Phrase => [
-    'Broker {0} needs {1} for this plan, but has only {2} of free space',
-    broker,
-    sizeText(bytes),
-    sizeText(Math.max(0, free)),
-  ];
-  const [total, allFree] = [bytesWhere(() => true), sum(freeByDir.values())];
-  const overfull = [...freeByDir].find(([path, free]) => bytesWhere((dir) => dir === path) > Math.max(0, free));
-  if (total > Math.max(0, allFree)) risks.push(shortage(total, allFree));
-  else if (overfull) {
-    const [path, free] = overfull;
-    risks.push([
-      '{0} ({1})',
-      shortage(
-        bytesWhere((dir) => dir === path),
-        free,
-      ),
-      path,
-    ]);
-  } else {
-    const openDirs = [...freeByDir.keys()].filter((path) => !cordonedDirs.includes(path));
-    const mayBeChosen = (path: string) => openDirs.length === 0 || openDirs.includes(path);
-    // Directories with the same free space may be on one disk.
-    const mayOverflow = ([path, free]: readonly [string, number]) =>
-      bytesWhere((dir) => (dir === undefined ? mayBeChosen(path) : freeByDir.get(dir) === free)) > Math.max(0, free);
-    const [path, free] = [...freeByDir].find(mayOverflow) ?? [];
-    if (path === undefined) return;
-    const text: Phrase = [
-      '{0} of broker {1} has only {2} of free space, and may get more. Name a directory with room in log_dirs.',
-      path,
-      broker,
-      sizeText(Math.max(0, free!)),
-    ];
-    unknowns.push({ fact: 'freeSpace', text, commands: [] });
+): Phrase | undefined {
+  if (freeByDir.size === 0) return undefined;
+  const shortage = (some: readonly Need[], freeBytes: number): Phrase | undefined => {
+    const [needed, free] = [sum(some.map(({ bytes }) => bytes)), Math.max(0, freeBytes)];
+    if (needed <= free) return undefined;
+    const sentence = 'Broker {0} needs {1} for this plan, but has only {2} of free space';
+    return [sentence, broker, sizeText(needed), sizeText(free)];
+  };
+  const ofBroker = shortage(needs, sum(freeByDir.values()));
+  if (ofBroker) return ofBroker;
+  for (const [path, freeBytes] of freeByDir) {
+    const inDir = needs.filter(({ dir }) => dir === path);
+    const ofDir = shortage(inDir, freeBytes);
+    if (ofDir) return ['{0} ({1})', ofDir, path];
   }
+  return undefined;
 }
 
 /** The free bytes in each working directory of a real broker, after all that has changed on the copy. */

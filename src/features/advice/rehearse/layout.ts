@@ -6,14 +6,9 @@ import type { Canvas } from '../../common/command/printing/canvas';
 /** The maximum number of rows in a table without `--all`. */
 const maxRows = 60;
 
-/** Breaks a sentence into lines that fit the terminal's width (`columns`). Without a width, it stays one line. */
-export function wrapText(text: string, { columns }: Canvas): Iterable<string> {
-  return fitLine(text, columns);
-}
-
 /** Translates a sentence, gives it a colour, and breaks it into lines. */
 export function sentenceLines(canvas: Canvas, sentence: Phrase, colour = (text: string) => text): Iterable<string> {
-  return wrapText(colour(canvas.translate(sentence)), canvas);
+  return fitLine(colour(canvas.translate(sentence)), canvas.columns);
 }
 
 /** A table. Without `showAll` it has only the first rows of a long list. */

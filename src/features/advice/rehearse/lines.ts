@@ -1,13 +1,13 @@
 import { durationPhrase, secondsPhrase } from '../../../base/text/durations';
-import type { Sentence } from '../../../base/text/korean/sentences';
-import { countPhrase, offeredCommand, type Phrase } from '../../../base/text/phrase';
+import { countPhrase, fixedCommand, offeredCommand, type Phrase } from '../../../base/text/phrase';
 import { brokersPhrase } from '../../../sim/story/basicEvents';
+import { deliveryTimeoutMs } from '../../common/command/cluster/deliveryTimeout';
 import type { Canvas } from '../../common/command/printing/canvas';
+import { summaryLines } from './findings';
+import { lossHappenings, restartHappenings } from './happenings';
 import { limitedTable, sentenceLines } from './layout';
 import type { Outage } from './outages';
-import { countsOf } from './ranking';
-import { type BrokerLoss, hasInterruption, type Restart, type RollingRestart } from './trials';
-import { paintIfSafe } from './verdict';
+import type { BrokerLoss, Restart, RollingRestart } from './trials';
 
 const maxRanges = 8;
 
@@ -20,25 +20,11 @@ type OutageGroup = readonly [Outage, ...Outage[]];
 
 /** What happens if brokers die: a summary, then a table that starts with the worst outage. */
 export function* lossLines(loss: BrokerLoss, canvas: Canvas, showAll: boolean): Iterable<string> {
-  const { brokers, hasController, outages } = loss;
-  const { paint } = canvas;
-  const { offline, belowMinIsr, waiting: withDeadBrokerInIsr, interrupted } = countsOf(outages);
-  const report = (count: number, sentence: Sentence, colour = paint.bad) =>
-    count > 0 ? sentenceLines(canvas, [sentence, countPhrase(count, 'partition')], colour) : [];
-  const heading = brokers.length === 1 ? 'If broker {0} dies:' : 'If brokers {0} die:';
-  yield* sentenceLines(canvas, [heading, brokers.join(', ')], paint.heading);
-  if (!hasController)
-    yield* sentenceLines(canvas, ['No controller is left that can elect leaders or change an ISR'], paint.bad);
-  yield* report(offline, '{0} offline until a broker returns');
-  yield* lostRecordLines(outages, canvas);
-  yield* uncleanElectionLines(outages, canvas);
-  yield* report(belowMinIsr, '{0} below min.insync.replicas: writes with acks=all fail until a broker returns');
-  yield* report(withDeadBrokerInIsr, '{0} with a dead broker in the ISR: writes with acks=all time out');
-  yield* report(interrupted, '{0} interrupted only temporarily', paint.warning);
-  if (outages.length === 0) {
-    yield* sentenceLines(canvas, ['No partition is interrupted'], paintIfSafe(loss.judgement, canvas));
-    return;
-  }
+  const { controllers, outages, findings } = loss;
+  yield* summaryLines(lossHappenings(loss), findings, canvas);
+  if (controllers)
+    yield* sentenceLines(canvas, ['These controllers die with the machines of the rack: {0}', controllers.join(', ')]);
+  if (outages.length === 0) return;
   yield '';
   const head: readonly Phrase[] = [['Topic'], ['Partition ids'], ['Without a leader'], ['Next leader'], ['Problem']];
   const rows = groupOutages(outages).map((group) => [
@@ -53,10 +39,15 @@ export function* lossLines(loss: BrokerLoss, canvas: Canvas, showAll: boolean): 
 }
 
 /** What is interrupted while the brokers restart one after another. */
-export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: boolean): Iterable<string> {
-  const { paint } = canvas;
+export function* restartLines(
+  result: RollingRestart,
+  canvas: Canvas,
+  { all = false, safeOrder }: { readonly all?: boolean; readonly safeOrder?: boolean },
+): Iterable<string> {
   const { restarts, waitedMs, waitedFor, settledMs, catchUpMs, startFirst, resumeFirst, hasBetterOrder } = result;
   const idsOf = (some: readonly Restart[]) => some.map(({ broker }) => broker).join(', ');
+  yield* summaryLines(restartHappenings(result), result.findings, canvas);
+  if (safeOrder) yield* sentenceLines(canvas, ['The best order that kafka-lab found: {0}', idsOf(restarts)]);
   if (waitedFor?.inSyncMs !== undefined)
     yield* sentenceLines(canvas, [
       'In sync again after {0}: {1}. An earlier stop can interrupt more partitions. The restarts begin after {2}.',
@@ -80,27 +71,6 @@ export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: b
       'The restarts begin after {0}, when the cluster has settled. An earlier stop can interrupt more partitions.',
       durationPhrase(settledMs),
     ]);
-  const harmless = restarts.filter(({ outages, losesController }) => outages.length === 0 && !losesController);
-  if (harmless.length > 0)
-    yield* sentenceLines(
-      canvas,
-      ['No further partition goes offline or under min ISR when these brokers restart: {0}', idsOf(harmless)],
-      paintIfSafe(result.judgement, canvas),
-    );
-  for (const { broker, outages } of restarts.filter(({ outages }) => outages.length > 0)) {
-    const count = countPhrase(outages.length, 'partition');
-    yield* sentenceLines(canvas, ['Restart of broker {0}: {1} interrupted', broker, count], paint.warning);
-  }
-  const allOutages = restarts.flatMap(({ outages }) => outages);
-  yield* lostRecordLines(allOutages, canvas);
-  const behind = restarts.filter(({ staysBehind }) => staysBehind);
-  if (behind.length > 0)
-    yield* sentenceLines(
-      canvas,
-      ['These brokers do not return to all their ISRs after the restart: {0}. See: kafka-lab status', idsOf(behind)],
-      paint.bad,
-    );
-  yield* uncleanElectionLines(allOutages, canvas);
   if (startFirst.length > 0)
     yield* sentenceLines(canvas, [
       'Some replicas are on brokers that are down. Brokers to start before the rolling restart: {0}',
@@ -109,7 +79,8 @@ export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: b
   if (resumeFirst) yield* sentenceLines(canvas, resumeText(resumeFirst));
   if (hasBetterOrder)
     yield* sentenceLines(canvas, [
-      'Lagging brokers should restart earlier. Try: kafka-lab rehearse restart --safe-order',
+      'Lagging brokers should restart earlier. Try: {0}',
+      fixedCommand`kafka-lab rehearse restart --safe-order`,
     ]);
   const waiting = restarts.filter(({ hasWaited }) => hasWaited);
   if (catchUpMs && waiting.length > 0)
@@ -143,7 +114,7 @@ export function* restartLines(result: RollingRestart, canvas: Canvas, showAll: b
     ['Without a leader'],
     ['Below min.insync.replicas'],
   ];
-  yield* limitedTable(head, rows, canvas, showAll);
+  yield* limitedTable(head, rows, canvas, all);
 }
 
 export function resumeText(frozenIds: readonly number[]): Phrase {
@@ -157,7 +128,7 @@ function groupOutages(outages: readonly Outage[]): readonly OutageGroup[] {
   for (const outage of outages) {
     const { topic, withoutLeaderMs, belowMinIsrMs, isrSize, waitsForDead, lostRecords, hasUncleanElection } = outage;
     const fields = [topic, withoutLeaderMs, belowMinIsrMs, isrSize, waitsForDead, lostRecords > 0, hasUncleanElection];
-    const key = fields.join(' ');
+    const key = [...fields, outage.overdueWaitMs].join(' ');
     const group = groups.get(key);
     if (group) group.push(outage);
     else groups.set(key, [outage]);
@@ -185,7 +156,7 @@ function durationText(ms: number | null, { paint, translate }: Canvas): string {
 }
 
 function problemText(group: OutageGroup, { paint, translate }: Canvas): string {
-  const [{ withoutLeaderMs, belowMinIsrMs, isrSize, minIsr, waitsForDead, hasUncleanElection }] = group;
+  const [{ withoutLeaderMs, belowMinIsrMs, isrSize, minIsr, waitsForDead, hasUncleanElection, overdueWaitMs }] = group;
   const lost = group.reduce((sum, { lostRecords }) => sum + lostRecords, 0);
   const texts: Phrase[] = [];
   if (withoutLeaderMs === null) texts.push(['offline']);
@@ -194,27 +165,6 @@ function problemText(group: OutageGroup, { paint, translate }: Canvas): string {
   if (hasUncleanElection && lost === 0) texts.push(['unclean election: records may be lost']);
   if (belowMinIsrMs) texts.push(['under min ISR for {0}', durationPhrase(belowMinIsrMs)]);
   if (waitsForDead) texts.push(['a dead broker stays in the ISR']);
+  if (overdueWaitMs) texts.push(['producers give up after {0}', durationPhrase(deliveryTimeoutMs)]);
   return texts.length === 0 ? '-' : paint.bad(texts.map(translate).join(', '));
-}
-
-function lostRecordLines(outages: readonly Outage[], canvas: Canvas): Iterable<string> {
-  const { lostRecords } = countsOf(outages);
-  const sentence: Phrase = ['{0} lost after an acknowledgement', countPhrase(lostRecords, 'record')];
-  return lostRecords > 0 ? sentenceLines(canvas, sentence, canvas.paint.bad) : [];
-}
-
-function uncleanElectionLines(outages: readonly Outage[], canvas: Canvas): Iterable<string> {
-  const { length } = outages.filter(({ hasUncleanElection, lostRecords }) => hasUncleanElection && lostRecords === 0);
-  const sentence: Phrase = ['{0} with an unclean election: records may be lost', countPhrase(length, 'partition')];
-  return length > 0 ? sentenceLines(canvas, sentence, canvas.paint.bad) : [];
-}
-
-/** The heading of `rehearse restart --safe-order`. It lists the brokers in the chosen order. */
-export function orderLines({ restarts, judgement }: RollingRestart, canvas: Canvas): Iterable<string> {
-  const ids = restarts.map(({ broker }) => broker).join(', ');
-  let heading: Phrase = ['The best order that kafka-lab found: {0}', ids];
-  if (judgement.verdict === 'safe') heading = ['A safe order: {0}', ids];
-  else if (hasInterruption(restarts))
-    heading = ['kafka-lab found no order without an interruption. The best order: {0}', ids];
-  return sentenceLines(canvas, heading, canvas.paint.heading);
 }

@@ -2,6 +2,7 @@ import { brokerIdList } from '../../../base/protocol/fields';
 import { hasActiveLeader, requiredIsrSize } from '../../../sim/log/replication';
 import { catchUpStartMs } from '../../../sim/model/catchUp';
 import { noLeader, type Topic } from '../../../sim/model/cluster';
+import { allowedLagMs } from '../../../sim/model/effectiveConfig';
 import type { HistoryEntry } from '../../../sim/model/history';
 import { isOpenToClients } from '../../../sim/model/linkedNodes';
 import { isBroker, isConsideredAlive } from '../../../sim/model/liveness';
@@ -9,6 +10,7 @@ import { addedLosses, type LossesByEpoch } from '../../../sim/model/lossesByEpoc
 import { isIsrTooSmall } from '../../../sim/model/partitionHealth';
 import type { PartitionChangeRecord } from '../../../sim/model/records';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
+import { deliveryTimeoutMs } from '../../common/command/cluster/deliveryTimeout';
 import type { WriteTarget } from './testWrites';
 
 /** The outage of a partition. Durations are in ms of cluster time: 0 if it did not happen, null if it has not ended. */
@@ -23,6 +25,8 @@ export interface Outage {
   readonly minIsr: number;
   /** The ISR keeps a broker that died, because no controller can remove it. So writes with acks=all time out. */
   readonly waitsForDead: boolean;
+  /** How long writes with acks=all waited for a new leader or a dead follower, if producers give up earlier. */
+  readonly overdueWaitMs?: number;
   /** Acknowledged records that were lost. */
   readonly lostRecords: number;
   /** A replica outside the ISR became leader. A real cluster may lose records, even if the simulated logs are empty. */
@@ -80,6 +84,18 @@ interface TrackedPartition {
   hasUncleanElection: boolean;
   readonly withoutLeader: ProblemTimer;
   readonly belowMinIsr: ProblemTimer;
+  /** Made at the first death of a follower in the ISR. */
+  withDeadFollower?: ProblemTimer;
+}
+
+/** How long writes with acks=all have waited in an outage that has ended, if producers give up earlier. */
+function overdueWaitMsOf(view: StoredCluster, state: TrackedPartition): number | undefined {
+  const { withoutLeader, withDeadFollower, leader } = state;
+  if (withoutLeader.ms === null) return undefined;
+  // A rehearsal has no steady writes. With them, the leader would remove the follower after its allowed lag.
+  const forFollowerMs = withDeadFollower?.ms ? Math.min(withDeadFollower.ms, allowedLagMs(view, leader)) : 0;
+  const waitMs = Math.max(withoutLeader.ms, forFollowerMs);
+  return waitMs > deliveryTimeoutMs ? waitMs : undefined;
 }
 
 /** The history shows an election, but not that a cut link keeps the news or the clients from the new leader. */
@@ -173,12 +189,15 @@ export class OutageTracker {
       const withoutLeaderMs = state.withoutLeader.ms;
       const belowMinIsrMs = state.belowMinIsr.ms;
       const lost = newlyLost.get(`${topic.key}-${partition}`) ?? 0;
+      const overdueWaitMs = overdueWaitMsOf(view, state);
+      state.withDeadFollower?.restart();
       state.withoutLeader.restart();
       state.belowMinIsr.restart();
       state.nextLeader = null;
       state.hasUncleanElection = false;
       const waitsForDead = withoutLeaderMs !== null && isr.some((id) => this.deadIds.has(id));
-      if (withoutLeaderMs === 0 && belowMinIsrMs === 0 && lost === 0 && !waitsForDead && !hasUncleanElection) continue;
+      const wasInterrupted = withoutLeaderMs !== 0 || belowMinIsrMs !== 0 || waitsForDead || overdueWaitMs;
+      if (!wasInterrupted && lost === 0 && !hasUncleanElection) continue;
       outages.push({
         topic: topic.name,
         partition,
@@ -188,6 +207,7 @@ export class OutageTracker {
         isrSize: isr.length,
         minIsr,
         waitsForDead,
+        ...(overdueWaitMs !== undefined && { overdueWaitMs }),
         lostRecords: lost,
         hasUncleanElection,
       });
@@ -221,6 +241,7 @@ export class OutageTracker {
         if (state.lagging.length > 0) state.lagging = state.lagging.filter((id) => id !== record.id);
         if (state.isr.includes(record.id)) this.changedPartitions.add(state);
         if (state.leader === record.id) this.trackLeader(state, timeMs);
+        this.trackFollowers(state, timeMs);
       }
     }
   }
@@ -249,6 +270,13 @@ export class OutageTracker {
     if (isr) state.isr = brokerIdList(isr.filter((id) => !isLagging(id)).join());
     state.belowMinIsr.update(isIsrTooSmall(state.isr, state.minIsr), timeMs);
     this.trackLeader(state, timeMs);
+    this.trackFollowers(state, timeMs);
+  }
+
+  private trackFollowers(state: TrackedPartition, timeMs: number): void {
+    const hasDeadFollower = state.isr.some((id) => id !== state.leader && this.deadIds.has(id));
+    if (hasDeadFollower) state.withDeadFollower ??= new ProblemTimer(false);
+    state.withDeadFollower?.update(hasDeadFollower, timeMs);
   }
 
   private trackLeader(state: TrackedPartition, timeMs: number): void {

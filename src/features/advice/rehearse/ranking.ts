@@ -12,7 +12,7 @@ export interface OutageCounts {
   readonly belowMinIsr: number;
   /** Writes with acks=all time out, because no controller can remove a dead broker from the ISR. */
   readonly waiting: number;
-  /** Temporarily without a leader or below min.insync.replicas. */
+  /** Temporarily without a leader, below min.insync.replicas, or waiting longer than a producer retries. */
   readonly interrupted: number;
   /** Acknowledged records that were lost, in all partitions. */
   readonly lostRecords: number;
@@ -46,7 +46,7 @@ export function countsOf(outages: readonly Outage[]): OutageCounts {
     if (outage.withoutLeaderMs === null) counts.offline++;
     else if (outage.belowMinIsrMs === null) counts.belowMinIsr++;
     else if (outage.waitsForDead) counts.waiting++;
-    else if (outage.withoutLeaderMs > 0 || outage.belowMinIsrMs > 0) counts.interrupted++;
+    else if (outage.withoutLeaderMs > 0 || outage.belowMinIsrMs > 0 || outage.overdueWaitMs) counts.interrupted++;
   }
   return counts;
 }

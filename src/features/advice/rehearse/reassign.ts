@@ -10,35 +10,34 @@ import { isCordoned } from '../../../sim/cluster/cordons';
 import { parseReassignments, type ZnodeReassignment } from '../../../sim/cluster/zookeeper/reassignmentZnode';
 import { canBeUsedUp, canBeUsedUpByWrites, isUsedUp } from '../../../sim/log/emptyAnswers';
 import { missingBytes } from '../../../sim/log/partialCopy';
+import { isBelowMinIsr } from '../../../sim/log/replication';
 import { copyDurationMs, type ThrottledReplica } from '../../../sim/log/transfers';
 import { Addresses } from '../../../sim/model/addresses';
 import { noLeader, type Partition } from '../../../sim/model/cluster';
 import { copyRateOf } from '../../../sim/model/copyRate';
 import { minInsyncReplicas } from '../../../sim/model/effectiveConfig';
 import { findPartition } from '../../../sim/model/findPartition';
-import { type FactKind, type Knowledge, knowledgeOf } from '../../../sim/model/knowledge';
+import { type Knowledge, knowledgeOf } from '../../../sim/model/knowledge';
 import { hasStaleMetadata } from '../../../sim/model/linkedNodes';
 import { addressText } from '../../../sim/model/listeners';
 import { servingBrokerIds } from '../../../sim/model/liveness';
 import { bootstrapServer } from '../../../sim/model/ports';
 import type { Quota } from '../../../sim/model/quotaUsage';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
-import type { ClusterView } from '../../../sim/model/turn';
-import { commandsThatPrint } from '../../../sim/story/knowledgeText';
+import type { ClusterView, Turn } from '../../../sim/model/turn';
+import { overwriteConfig } from '../../../sim/operations/copiedState';
 import { Reachability } from '../../../sim/story/reachability';
 import { fileBytes } from '../../common/command/arguments/fileBytes';
-import { finishedMoveUnknowns, settingUnknowns, type Unknown } from '../../common/command/cluster/copyDoubts';
-import { differingSettingUnknowns, type GainedRole } from '../../common/command/cluster/gainedRoles';
 import { type CliContext, CliRefusal, causeOf } from '../../common/command/context';
 import { type RackTest, sharedRackTest } from '../../common/harm/sharedRack';
 import { replicaObstacle } from '../../common/obstacles/replicaObstacles';
-import { type Arrival, checkSpace, placedReplicas } from './diskSpace';
+import { type Arrival, spaceRisks } from './diskSpace';
+import type { Findings } from './findings';
 import { lastJoinMs } from './joinTimes';
 import { brokerRisks } from './risks';
 import { withTemporaryCopy } from './temporaryCopy';
 import { TestWrites, type WriteTarget } from './testWrites';
 import { type Follower, listsThrottledReplicas, slowestFollower, throttleRisks } from './throttles';
-import { droppedSettingUnknowns, type Judgement, judge, quorumLagUnknowns, stallUnknown, unknownsOf } from './verdict';
 
 // kafka-reassign-partitions executes the plan on a temporary copy. The rule of throttles gives its duration.
 
@@ -66,6 +65,8 @@ export interface Move extends ZnodeReassignment {
   readonly losesRack: boolean;
   /** The plan puts two replicas into one rack although another rack has none, and `losesRack` does not say so. */
   readonly sharesRack?: true;
+  /** The new replicas raise the partition's minimum, so it refuses writes with acks=all until they have caught up. */
+  readonly refusesWritesMeanwhile?: true;
 }
 
 /** What a plan does to the cluster. */
@@ -90,7 +91,7 @@ export interface Reassignment {
   readonly partitions: readonly Move[];
   /** The replicas, such as "orders-0-3", whose broker lacks the log directory that the plan names. */
   readonly wrongLogDirs: readonly string[];
-  readonly judgement: Judgement;
+  readonly findings: Findings;
 }
 
 /** The tool and the controller need some time for any plan. A longer one (ms) is a wait. */
@@ -114,9 +115,12 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
     const planFile = join(folder, 'plan.json');
     fileSystem().write(planFile, plan);
     const before = copy.use((session) => session.read((view) => surveyPlan(view, toText(plan), options)));
-    const { server, plannedMoves, brokers, pace, late, begin, knowledge, faults, unknowns, isLow, isTiny } = before;
-    let failure: JavaException | undefined;
-    const { exitCode, texts } = await context.runCall({
+    const { server, plannedMoves, brokers, pace, late, begin, knowledge, faults, isLow, isTiny } = before;
+    const {
+      exitCode,
+      texts,
+      exception: failure,
+    } = await context.runCall({
       folder,
       home: folder,
       name: 'kafka-reassign-partitions',
@@ -126,35 +130,37 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
         '--execute',
         '--reassignment-json-file',
         planFile,
-        // Setting a throttle can fail, so it is tested too. The tool gets the highest possible rate, to avoid
-        // simulating hours of fetching. The duration at the user's rate is `copyMs`. Only a trial shows whether a tiny
-        // rate lets the moves end.
-        ...(throttle ? ['--throttle', String(isTiny ? throttle : Number.MAX_SAFE_INTEGER)] : []),
+        ...(throttle ? ['--throttle', String(throttle)] : []),
         ...(additional ? ['--additional'] : []),
       ],
       input: new Uint8Array(),
-      noteFailure: (thrown) => {
-        failure = thrown;
-      },
     });
     const subject = failure?.subject;
     // The tool starts the moves between brokers first, and only then asks the brokers for the log directories.
     const wrongLogDirs = subject && 'replicaWithWrongDir' in subject ? [subject.replicaWithWrongDir] : [];
     if (exitCode !== 0 && wrongLogDirs.length === 0)
-      throw refusalOf({ failure, message: toolMessage(texts) }, file, plan, knowledge);
+      throw refusalOf({ failure, message: toolMessage(texts) }, file, plan, before);
     const { partitions, waitMs, refusedWrites } = await copy.useLastTime((session) => {
-      // The duration is calculated, so the trial need not simulate the copying. This ends running moves too, so it
-      // must follow the tool, which refuses a plan while another one runs.
-      session.change(causeOf(context), (turn) => setCopyRate(turn, undefined));
+      const refusing = session.read((view) => new Set(plannedMoves.filter((move) => hasBegunToRefuse(view, move))));
+      // The duration is calculated, so the trial need not simulate hours of copying. This ends running moves too, so
+      // it must follow the tool, which refuses a plan while another one runs. Only a trial shows whether a tiny
+      // throttle lets the moves end.
+      session.change(causeOf(context), (turn) => {
+        setCopyRate(turn, undefined);
+        if (throttle && !isTiny) liftThrottle(turn, throttle);
+      });
       session.settle();
       const writes = new TestWrites(session, causeOf(context));
       writes.writeTo(session.read((view) => plannedMoves.flatMap(({ target }) => writeTargetOf(view, target) ?? [])));
       return session.read((view) => {
         const sharesRack = sharedRackTest(view, servingBrokerIds(view));
-        const moves = plannedMoves.map((move) => moveOf(view, move, sharesRack));
+        const moves = plannedMoves.map((move) => ({
+          ...moveOf(view, move, sharesRack),
+          ...(refusing.has(move) && { refusesWritesMeanwhile: true as const }),
+        }));
         if (throttle) faults.push(...tinyThrottleRisks(view, moves, throttle));
         const joinMs = lastJoinMs(view, late?.followers ?? [], begin.offset) ?? begin.nowMs;
-        return { partitions: moves, waitMs: joinMs - begin.nowMs, refusedWrites: writes.risks };
+        return { partitions: moves, waitMs: joinMs - begin.nowMs, refusedWrites: writes.refused };
       });
     });
     const isComplete = partitions.every((move) => move.isComplete);
@@ -163,11 +169,8 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
     const { copyMs, copyRate } = pace;
     const durationMs = isComplete && copyMs !== null ? Math.max(copyMs, wait ? waitMs + late.copyMs : 0) : null;
     const canStall = isComplete && isLow;
-    if (canStall) unknowns.push(stallUnknown);
-    const isHarmful = !isComplete || partitions.some(isWeakened);
-    // A harmful plan explains its refused writes.
-    if (!isHarmful) faults.push(...refusedWrites);
-    const judgement = judgePlan(isHarmful, faults, unknowns, wrongLogDirs, knowledge);
+    const hasOutage = !isComplete || partitions.some((move) => isWeakened(move) || move.refusesWritesMeanwhile);
+    const risks = [...wrongDirRisks(wrongLogDirs, knowledge), ...faults];
     return {
       isComplete,
       ...(canStall && { canStall }),
@@ -178,13 +181,13 @@ export function reassign(context: CliContext, file: string, options: ReassignOpt
       brokers,
       partitions,
       wrongLogDirs,
-      judgement: before.isSpaceUnchecked ? { ...judgement, unchecked: ['freeSpace'] } : judgement,
+      findings: { hasOutage, risks, refusedWrites, partitionCount: before.partitionCount },
     };
   });
 }
 
 /** What is known about a plan before it is executed. */
-function surveyPlan(view: StoredCluster, plan: string, { throttle, additional }: ReassignOptions) {
+function surveyPlan(view: StoredCluster, plan: string, { throttle }: ReassignOptions) {
   const { arrivals, ...traffic } = planTraffic(view, parseReassignments(plan), throttle ?? null);
   const ids = new Set(traffic.plannedMoves.flatMap(({ target, before }) => [...target.replicas, before.leader]));
   const targetIds = new Set(traffic.plannedMoves.flatMap(({ target }) => target.replicas));
@@ -192,12 +195,7 @@ function surveyPlan(view: StoredCluster, plan: string, { throttle, additional }:
   const keepsThrottles = !throttle && listsThrottledReplicas(view);
   const followers = traffic.plannedMoves.flatMap(newFollowers);
   const slowest = keepsThrottles ? slowestFollower(view, followers) : undefined;
-  const placed = placedReplicas(view, plan);
-  const space = checkSpace(view, arrivals, placed);
   const knowledge = knowledgeOf(view);
-  const facts: FactKind[] = ['racks'];
-  if (keepsThrottles && !additional) facts.push('throttles');
-  if (placed.length > 0) facts.push('logDirs');
   // The real partitions may have records of which a copy knows nothing.
   const hasData = traffic.brokers.length > 0 || (!!knowledge && followers.length > 0);
   return {
@@ -206,31 +204,32 @@ function surveyPlan(view: StoredCluster, plan: string, { throttle, additional }:
     begin: { nowMs: view.nowMs, offset: view.past.nextOffset() },
     isLow: !!throttle && hasData && canBeUsedUpByWrites(view, throttle),
     isTiny: !!throttle && canBeUsedUp(view, throttle),
-    isSpaceUnchecked: space.isUnchecked,
+    partitionCount: view.topics().reduce((sum, topic) => sum + view.partitionCount(topic), 0),
     knowledge,
+    nodeIds: view.nodes().map(({ id }) => id),
     faults: [
       ...cordonRisks(view, targetIds),
-      ...space.risks,
+      ...spaceRisks(view, arrivals, plan),
       ...brokerRisks(view, (id) => ids.has(id)),
       ...throttleRisks([slowest]),
-    ],
-    unknowns: [
-      ...unknownsOf(knowledge, facts),
-      ...droppedSettingUnknowns(knowledge?.droppedPlanSettings),
-      ...quorumLagUnknowns(view, []),
-      ...settingUnknowns(view, { mayStop: () => false, mayLead: (id) => targetIds.has(id) }),
-      ...differingSettingUnknowns(view, traffic.plannedMoves.flatMap(gainedRolesOf)),
-      ...finishedMoveUnknowns(view),
-      ...space.unknowns,
     ],
   };
 }
 
-/** The new replicas, and the first one, which will lead. */
-function gainedRolesOf({ target, before }: PlannedMove): readonly GainedRole[] {
-  return target.replicas
-    .filter((id, at) => at === 0 || !before.replicas.includes(id))
-    .map((broker) => ({ topic: target.topic, broker, earlierLeader: before.leader }));
+/** Whether a partition took writes with acks=all before the plan, and refuses them now that its move has begun. */
+function hasBegunToRefuse(view: ClusterView, { target, wasBelowMinIsr }: PlannedMove): boolean {
+  const partition = findPartition(view, target);
+  return !!partition && !wasBelowMinIsr && partition.addingReplicas.length > 0 && isBelowMinIsr(view, partition);
+}
+
+/** Takes the limit from the brokers on which the tool has set this rate. */
+function liftThrottle(turn: Turn, rate: number): void {
+  for (const { id } of turn.nodes()) {
+    for (const name of ['leader.replication.throttled.rate', 'follower.replication.throttled.rate']) {
+      if (turn.configs('broker', String(id)).get(name) === String(rate))
+        overwriteConfig(turn, 'broker', String(id), name, String(Number.MAX_SAFE_INTEGER));
+    }
+  }
 }
 
 /** Kafka refuses such a plan since 4.3.2. A copy cannot tell that release from 4.3.1, which ignores the cordon. */
@@ -253,33 +252,21 @@ function writeTargetOf(view: ClusterView, target: ZnodeReassignment): WriteTarge
   return partition && { ...partition, topic: view.topic(target.topic)! };
 }
 
-function isWeakened({ isBelowMinIsr, losesRack, sharesRack, replicas, replicasBefore }: Move): boolean {
-  return isBelowMinIsr || losesRack || sharesRack || replicas.length < replicasBefore.length;
+export function isWeakened(move: Move): boolean {
+  const { losesRack, sharesRack, replicas, replicasBefore } = move;
+  return move.isBelowMinIsr || losesRack || sharesRack || replicas.length < replicasBefore.length;
 }
 
-/** A wrong log directory is a risk. But a copy that has not read the directories cannot tell whether it is wrong. */
-function judgePlan(
-  isHarmful: boolean,
-  faults: readonly Phrase[],
-  unknowns: readonly Unknown[],
-  wrongLogDirs: readonly string[],
-  knowledge: Knowledge | undefined,
-): Judgement {
-  if (wrongLogDirs.length === 0) return judge(isHarmful, faults, unknowns);
+function wrongDirRisks(wrongLogDirs: readonly string[], knowledge: Knowledge | undefined): readonly Phrase[] {
+  if (wrongLogDirs.length === 0) return [];
   const problem: Phrase = [
     'The reassignment starts. Only the log directory is wrong, so the tool fails for: {0}',
     wrongLogDirs.join(', '),
   ];
-  if (!knowledge || knowledge.facts.logDirs === 'read') return judge(isHarmful, [problem, ...faults], unknowns);
-  const text: Phrase = [
-    '{0}. {1}',
-    problem,
-    ['The imported cluster has its own directories, so the real broker may have this one.'],
+  if (!knowledge || knowledge.facts.logDirs === 'read') return [problem];
+  return [
+    ['{0}. {1}', problem, ['The imported cluster has its own directories, so the real broker may have this one.']],
   ];
-  return judge(isHarmful, faults, [
-    { fact: 'logDirs', text, commands: commandsThatPrint('logDirs') },
-    ...unknowns.filter(({ fact }) => fact !== 'logDirs'),
-  ]);
 }
 
 /** The error message of kafka-reassign-partitions, in one line. */
@@ -304,7 +291,7 @@ function refusalOf(
   { failure, message }: { readonly failure: JavaException | undefined; readonly message: string },
   file: string,
   plan: Uint8Array,
-  knowledge: Knowledge | undefined,
+  { knowledge, nodeIds }: { readonly knowledge: Knowledge | undefined; readonly nodeIds: readonly number[] },
 ): CliRefusal {
   const timeout = findException(failure, 'TimeoutException');
   if (timeout)
@@ -318,7 +305,7 @@ function refusalOf(
   const unknownId =
     failure?.subject && 'unknownBrokerId' in failure.subject ? failure.subject.unknownBrokerId : undefined;
   const knowsAllBrokers = !knowledge || knowledge.facts.logDirs === 'read';
-  if (knowsAllBrokers || unknownId === undefined) return new CliRefusal(refusal);
+  if (knowsAllBrokers || unknownId === undefined || nodeIds.includes(unknownId)) return new CliRefusal(refusal);
   return new CliRefusal([
     '{0}. {1}',
     ['{0}. {1}', refusal, ['kafka-topics does not show a broker without replicas']],
@@ -346,6 +333,7 @@ function reachableServer(view: ClusterView): string {
 interface PlannedMove {
   readonly target: ZnodeReassignment;
   readonly before: Partition;
+  readonly wasBelowMinIsr: boolean;
   readonly bytes: number;
 }
 
@@ -401,7 +389,10 @@ function planTraffic(view: StoredCluster, targets: readonly ZnodeReassignment[],
   };
   const plannedMoves = targets.flatMap((target): PlannedMove[] => {
     const before = findPartition(view, target);
-    return before ? [{ target, before, bytes: addTraffic(before, target.replicas) }] : [];
+    if (!before) return [];
+    return [
+      { target, before, wasBelowMinIsr: isBelowMinIsr(view, before), bytes: addTraffic(before, target.replicas) },
+    ];
   });
   const planned = new Set(targets.map(partitionText));
   for (const running of [...view.reassigningPartitions()].flat())

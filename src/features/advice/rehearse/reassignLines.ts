@@ -4,9 +4,9 @@ import { durationPhrase } from '../../../base/text/durations';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { noLeader } from '../../../sim/model/cluster';
 import type { Canvas } from '../../common/command/printing/canvas';
+import { type Happening, shareOfPartitions, summaryLines } from './findings';
 import { limitedTable, sentenceLines, sizeText } from './layout';
-import type { Move, Reassignment } from './reassign';
-import { paintIfSafe } from './verdict';
+import { isWeakened, type Move, type Reassignment } from './reassign';
 
 /**
  * Describes what a reassignment plan does: a summary, a table of the brokers' traffic, and a table of the partitions.
@@ -16,22 +16,14 @@ import { paintIfSafe } from './verdict';
 export function* reassignLines(result: Reassignment, canvas: Canvas, showAll: boolean): Iterable<string> {
   const { paint, translate } = canvas;
   const { brokers, partitions, isComplete, canStall } = result;
-  const stuck = partitions.filter((move) => !move.isComplete).length;
-  const bytes = sizeText(partitions.reduce((sum, move) => sum + move.bytes, 0));
   const problemMoves = partitions.filter((move) => problemsOf(move).length > 0);
-  if (isComplete) {
-    const summary: Phrase = [
-      canStall ? 'Without writes, the plan completes: {0}, {1} to copy' : 'The plan completes: {0}, {1} to copy',
-      countPhrase(partitions.length, 'partition'),
-      bytes,
-    ];
-    yield* sentenceLines(canvas, summary, paintIfSafe(result.judgement, canvas));
-    yield* sentenceLines(canvas, durationOrHint(result));
-    const weakened = countPhrase(problemMoves.length, 'partition');
-    if (problemMoves.length > 0) yield* sentenceLines(canvas, ['{0} less safe afterwards', weakened], paint.warning);
-  } else {
-    yield* sentenceLines(canvas, ['The plan does not complete: {0} stuck', countPhrase(stuck, 'partition')], paint.bad);
+  yield* summaryLines(planHappenings(result), result.findings, canvas);
+  if (canStall) {
+    const sentence =
+      'Writes to any topic can use up such a low throttle, and then the reassignment never ends. Use a higher one';
+    yield* sentenceLines(canvas, [sentence], paint.warning);
   }
+  if (isComplete) yield* sentenceLines(canvas, durationOrHint(result));
   for (const remark of growthRemarks(partitions)) yield* sentenceLines(canvas, remark, paint.warning);
   if (brokers.length > 0) {
     yield '';
@@ -54,7 +46,35 @@ export function* reassignLines(result: Reassignment, canvas: Canvas, showAll: bo
   yield* limitedTable([['Partition'], ['Replicas'], ['Leader'], ['To copy'], ['Problem']], rows, canvas, showAll);
 }
 
-/** More replicas are safe, but may be an accident: during a move, --generate counts the old and the new ones. */
+/** What a plan has done, the worst first. */
+function planHappenings({ partitions, isComplete, canStall, findings }: Reassignment): readonly Happening[] {
+  const happenings: Happening[] = [];
+  const addHarm = (matches: (move: Move) => boolean | undefined, clauseOf: (subject: Phrase) => Phrase): void => {
+    const names = new Set(partitions.filter(matches).map(partitionText));
+    if (names.size > 0) happenings.push({ clause: clauseOf(shareOfPartitions(names, findings)), isHarm: true });
+  };
+  addHarm(
+    (move) => !move.isComplete,
+    (subject) => ['the reassignment of {0} did not complete', subject],
+  );
+  addHarm(
+    (move) => move.refusesWritesMeanwhile,
+    (subject) => ['{0} refused writes with acks=all while new replicas were copying', subject],
+  );
+  addHarm(
+    (move) => move.isComplete && isWeakened(move),
+    (subject) => ['the plan left {0} less protected', subject],
+  );
+  if (!isComplete) return happenings;
+  const clause: Phrase = [
+    canStall ? 'the plan completed without writes: {0}, {1} to copy' : 'the plan completed: {0}, {1} to copy',
+    countPhrase(partitions.length, 'partition'),
+    sizeText(partitions.reduce((sum, move) => sum + move.bytes, 0)),
+  ];
+  return [...happenings, { clause, isHarm: false }];
+}
+
+/** More replicas do no harm, but may be an accident: during a move, --generate counts the old and the new ones. */
 function growthRemarks(moves: readonly Move[]): readonly Phrase[] {
   const grown = moves.filter(({ replicas, replicasBefore }) => replicas.length > replicasBefore.length);
   const byChange = groupBy(grown, ({ replicas, replicasBefore }) => `${replicasBefore.length} -> ${replicas.length}`);
@@ -96,6 +116,7 @@ function problemsOf(move: Move): readonly Phrase[] {
   const problems: Phrase[] = [];
   if (!isComplete)
     problems.push(waitsFor.length > 0 ? ['stuck until broker {0} is in sync', waitsFor.join(', ')] : ['stuck']);
+  if (move.refusesWritesMeanwhile) problems.push(['under min ISR meanwhile']);
   if (isBelowMinIsr) problems.push(['fewer replicas than min.insync.replicas']);
   if (replicas.length < replicasBefore.length)
     problems.push(['fewer replicas than before: {0} -> {1}', replicasBefore.length, replicas.length]);

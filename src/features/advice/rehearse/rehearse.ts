@@ -6,34 +6,44 @@ import type { ClusterView } from '../../../sim/model/turn';
 import { staleBrokersText } from '../../../sim/story/knowledgeText';
 import { zooKeeperFailureOf, zooKeeperProblem } from '../../../sim/story/zooKeeperFailure';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
-import { CheckFailed, type CliContext, CliRefusal, CliUsageError, causeOf } from '../../common/command/context';
-import { hiddenCopyText } from '../../common/command/hiddenCopy';
+import {
+  CheckFailed,
+  type CliContext,
+  CliExit,
+  CliRefusal,
+  CliUsageError,
+  causeOf,
+} from '../../common/command/context';
 import { printHintLine } from '../../common/command/hints/hint';
 import { warnOfLoss } from '../../common/command/hints/lossWarning';
 import { localized } from '../../common/command/language';
 import { type Canvas, terminalCanvas } from '../../common/command/printing/canvas';
 import { inEnglish } from '../../common/command/printing/claimData';
-import { type FormatOption, printWrapped } from '../../common/command/printing/output';
+import type { FormatOption } from '../../common/command/printing/output';
 import { fullDisk } from '../../common/obstacles/nodeObstacles';
-import { lossLines, orderLines, restartLines, resumeText } from './lines';
-import type { Outage } from './outages';
+import { type Findings, hasHarm, riskTexts } from './findings';
+import { outagesWithBroker } from './happenings';
+import { sentenceLines } from './layout';
+import { lossLines, restartLines, resumeText } from './lines';
+import { originOf } from './origin';
 import { countsOf } from './ranking';
 import { type ReassignOptions, reassign } from './reassign';
 import { reassignLines } from './reassignLines';
 import { onlyCopyText } from './risks';
 import { withTemporaryCopy } from './temporaryCopy';
-import { loseBrokers, type Restart, restartBrokers } from './trials';
-import { type Judgement, judge, judgementData, verdictLines } from './verdict';
+import { loseBrokers, restartBrokers } from './trials';
 
 export interface RehearseOptions extends FormatOption {
   readonly all?: boolean;
   readonly safeOrder?: boolean;
-  readonly requireSafe?: boolean;
 }
 
 export interface LossOptions extends RehearseOptions {
   readonly rack?: readonly string[];
 }
+
+/** The exit code of a rehearsal without harm on an imported cluster. It is not 0, so that it guards no real action. */
+const saysNothingExitCode = 3;
 
 /** `kafka-lab rehearse lose` */
 export async function rehearseLoss(context: CliContext, ids: readonly number[], options: LossOptions): Promise<void> {
@@ -44,23 +54,20 @@ export async function rehearseLoss(context: CliContext, ids: readonly number[], 
     const rackIds = session.read((view) => (options.rack ?? []).flatMap((rack) => runningIdsOfRack(view, rack)));
     return loseBrokers(session, causeOf(context), [...new Set([...ids, ...rackIds])], rackIds);
   });
-  const { outages, judgement, onlyCopies, ...summary } = loss;
+  const { outages, findings, onlyCopies, ...summary } = loss;
   if (options.format === 'json')
     printEnvelope(context.print, 'rehearsed-loss', {
       ...summary,
       ...countsOf(outages),
-      ...judgementData(judgement),
+      risks: riskTexts(findings),
       // `printEnvelope` prints an iterator item by item, which needs less memory than an array.
       partitions: outages.values(),
     });
   else {
-    printResult(context, canvas, judgement, lossLines(loss, canvas, options.all === true));
-    if (loss.controllers)
-      printWrapped(context, ['These controllers die with the machines of the rack: {0}', loss.controllers.join(', ')]);
+    printResult(context, canvas, lossLines(loss, canvas, options.all === true));
     if (onlyCopies.length > 0) printHint(context, onlyCopyText(loss.brokers, onlyCopies));
-    else if (judgement.verdict === 'safe') printHint(context, ['This is safe only for producers with acks=all.']);
   }
-  exitUnlessSafe(options, judgement);
+  exitWith(context, findings);
 }
 
 /** @throws CliRefusal if no broker of the rack has a process */
@@ -84,7 +91,7 @@ export async function rehearseRestart(
   ids: readonly number[],
   options: RehearseOptions,
 ): Promise<void> {
-  const { all = false, format, safeOrder } = options;
+  const { format, safeOrder } = options;
   const order = ids.length > 0 ? [...new Set(ids)] : undefined;
   if (safeOrder && order) throw new CliUsageError(["option '--safe-order' cannot be used with ids of brokers"]);
   const canvas = await terminalCanvas(context);
@@ -93,25 +100,22 @@ export async function rehearseRestart(
       context.reportProgress({ task: ['Restarting brokers'], done, total }),
     ),
   );
-  const { restarts, judgement, ...summary } = result;
+  const { restarts, findings, ...summary } = result;
   if (format === 'json')
     printEnvelope(context.print, 'rehearsed-restart', {
       ...summary,
-      ...judgementData(judgement),
+      risks: riskTexts(findings),
       brokers: restarts.map(({ outages, ...restart }) => ({ ...restart, ...countsOf(outages) })),
       partitions: outagesWithBroker(restarts),
     });
   else {
-    if (safeOrder) for (const line of orderLines(result, canvas)) context.out(line);
-    printResult(context, canvas, judgement, restartLines(result, canvas, all));
+    printResult(context, canvas, restartLines(result, canvas, options));
     if (result.resumeFirst) await warnOfLoss(context, [resumeText(result.resumeFirst)]);
     const { view } = context.open();
     for (const disk of result.startFirst.flatMap((id) => fullDisk(view, view.node(id)!) ?? []))
       printHint(context, ['A start fails now, because {0}.', disk.text]);
-    if (judgement.verdict === 'safe')
-      printHint(context, ['This is safe only with acks=all, and if you wait for the full ISR after each broker.']);
   }
-  exitUnlessSafe(options, judgement);
+  exitWith(context, findings);
 }
 
 /** `kafka-lab rehearse reassign` */
@@ -122,69 +126,50 @@ export async function rehearseReassignment(
 ): Promise<void> {
   const canvas = await terminalCanvas(context);
   requireWorkingZooKeeper(context);
-  const result = withFactsOfCopy(context, await reassign(context, plan, options));
-  const { judgement, partitions, ...summary } = result;
+  const result = withStaleBrokers(context, await reassign(context, plan, options));
+  const { findings, partitions, ...summary } = result;
   if (options.format === 'json')
     printEnvelope(context.print, 'rehearsed-reassignment', {
       ...inEnglish(summary),
-      ...judgementData(judgement),
+      risks: riskTexts(findings),
       partitions: partitions.values(),
     });
-  else {
-    printResult(context, canvas, judgement, reassignLines(result, canvas, options.all === true));
-    if (judgement.verdict === 'safe') printHint(context, ['This is safe only for producers with acks=all.']);
-  }
-  if (!result.isComplete || result.wrongLogDirs.length > 0) throw new CheckFailed();
-  exitUnlessSafe(options, judgement);
+  else printResult(context, canvas, reassignLines(result, canvas, options.all === true));
+  exitWith(context, findings);
 }
 
-function printResult(context: CliContext, canvas: Canvas, judgement: Judgement, lines: Iterable<string>): void {
-  for (const line of verdictLines(judgement, canvas)) context.out(line);
+function printResult(context: CliContext, canvas: Canvas, lines: Iterable<string>): void {
   for (const line of lines) context.out(line);
+  const { sentences } = originOf(context);
+  if (sentences.length > 0) context.out('');
+  for (const sentence of sentences) for (const line of sentenceLines(canvas, sentence)) context.out(line);
 }
 
-function exitUnlessSafe({ requireSafe = true }: RehearseOptions, { verdict }: Judgement): void {
-  if (requireSafe && verdict !== 'safe') throw new CheckFailed();
-}
-
-function* outagesWithBroker(restarts: readonly Restart[]): Iterable<Outage & { readonly broker: number }> {
-  for (const { broker, outages } of restarts) for (const outage of outages) yield { broker, ...outage };
+function exitWith(context: CliContext, findings: Findings): void {
+  if (hasHarm(findings)) throw new CheckFailed();
+  if (originOf(context).concernsRealCluster) throw new CliExit(saysNothingExitCode);
 }
 
 /** Without ZooKeeper, leaders and ISRs stay as they are, so they would not show the harm of a change. */
 function requireWorkingZooKeeper(context: CliContext): void {
   const failure = zooKeeperFailureOf(context.open().view);
   if (!failure) return;
-  const sentence = '{0}. A rehearsal needs a working ZooKeeper, because no change is safe without it.';
+  const sentence = '{0}. A rehearsal needs a working ZooKeeper, because no leader and no ISR changes without it.';
   throw new CliRefusal([sentence, zooKeeperProblem(failure)]);
 }
 
-async function onCopy<T extends Judged>(context: CliContext, action: (session: ClusterSession) => T): Promise<T> {
+async function onCopy<T extends Rehearsal>(context: CliContext, action: (session: ClusterSession) => T): Promise<T> {
   requireWorkingZooKeeper(context);
-  return withFactsOfCopy(context, await withTemporaryCopy(context, (copy) => copy.useLastTime(action)));
+  return withStaleBrokers(context, await withTemporaryCopy(context, (copy) => copy.useLastTime(action)));
 }
 
-interface Judged {
-  readonly judgement: Judgement;
+interface Rehearsal {
+  readonly findings: Findings;
 }
 
-/** Adds what holds for every rehearsal in this folder, whatever it tries. */
-function withFactsOfCopy<T extends Judged>(context: CliContext, result: T): T {
-  const { verdict, risks, unknowns, unchecked = [] } = result.judgement;
-  const knowledge = knowledgeOf(context.open().view);
-  const staleBrokers = knowledge?.staleBrokers;
-  const text = hiddenCopyText(context);
-  const judgement = judge(
-    verdict === 'not safe',
-    staleBrokers ? [staleBrokersText(staleBrokers), ...risks] : risks,
-    text ? [{ fact: 'hiddenCopy', text, commands: [] }, ...unknowns] : unknowns,
-  );
-  return {
-    ...result,
-    judgement: {
-      ...judgement,
-      isAboutCopy: knowledge !== undefined,
-      unchecked,
-    },
-  };
+/** Adds a problem that the import has found in the real cluster, and that the simulation does not have. */
+function withStaleBrokers<T extends Rehearsal>(context: CliContext, result: T): T {
+  const ids = knowledgeOf(context.open().view)?.staleBrokers;
+  if (!ids) return result;
+  return { ...result, findings: { ...result.findings, risks: [staleBrokersText(ids), ...result.findings.risks] } };
 }

@@ -23,6 +23,7 @@ const maxNamedPartitions = 3;
 
 /** The state of all partitions, as far as risks depend on it. */
 export interface PartitionSurvey {
+  readonly partitionCount: number;
   /** The names of the partitions that do not accept writes with acks=all. */
   readonly refusing: readonly string[];
   /** The brokers that are in at least one ISR. */
@@ -40,8 +41,10 @@ export function surveyPartitions(view: ClusterView, lostIds: readonly number[] =
   const [inSyncIds, outOfSyncIds] = [new Set<number>(), new Set<number>()];
   // With such a fault, a running follower may not fetch, and a broker without a session may still lead and fetch.
   const hasFault = view.cuts().length + view.delays().length > 0 || [...serving].some((id) => slowFollower(view, id));
+  let partitionCount = 0;
   for (const topic of view.topics()) {
     for (const { partition, leader, replicas, isr, elr } of view.partitionTexts(topic)) {
+      partitionCount++;
       const [replicaIds, isrIds] = [brokerIdList(replicas), brokerIdList(isr)];
       for (const id of replicaIds) (isrIds.includes(id) ? inSyncIds : outOfSyncIds).add(id);
       const placement = { leader, replicas: replicaIds, isr: isrIds, addingReplicas: [] };
@@ -55,7 +58,7 @@ export function surveyPartitions(view: ClusterView, lostIds: readonly number[] =
         onlyCopies.push(`${topic.name}-${partition}`);
     }
   }
-  return { refusing, inSyncIds, outOfSyncIds, onlyCopies };
+  return { partitionCount, refusing, inSyncIds, outOfSyncIds, onlyCopies };
 }
 
 /** The partitions that have an outage before the rehearsal begins. */

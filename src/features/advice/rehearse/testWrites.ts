@@ -1,6 +1,5 @@
 import { type ErrorCode, isFailure } from '../../../base/protocol/errors';
 import { partitionText } from '../../../base/protocol/topicPartition';
-import type { Phrase } from '../../../base/text/phrase';
 import { appendBatch } from '../../../sim/log/append';
 import { hasActiveLeader } from '../../../sim/log/replication';
 import type { CommandCause } from '../../../sim/model/causes';
@@ -18,6 +17,14 @@ export interface WriteTarget {
   readonly isr: readonly number[];
 }
 
+/** A test write with acks=all that a leader has refused. */
+export interface RefusedWrite {
+  /** Such as "orders-0". */
+  readonly partition: string;
+  readonly leader: number;
+  readonly error: ErrorCode;
+}
+
 /** The settings of a topic that can make a leader refuse a small, valid record. */
 const decidingConfigs = ['min.insync.replicas', 'max.message.bytes', 'segment.bytes'];
 
@@ -28,15 +35,15 @@ const decidingConfigs = ['min.insync.replicas', 'max.message.bytes', 'segment.by
  */
 export class TestWrites {
   private readonly testedKinds = new Set<string>();
-  private readonly refusals = new Map<string, Phrase>();
+  private readonly refusals = new Map<string, RefusedWrite>();
 
   constructor(
     private readonly session: ClusterSession,
     private readonly cause: CommandCause,
   ) {}
 
-  /** One sentence for each leader and error. */
-  get risks(): readonly Phrase[] {
+  /** One for each leader and error. */
+  get refused(): readonly RefusedWrite[] {
     return [...this.refusals.values()];
   }
 
@@ -56,21 +63,20 @@ export class TestWrites {
           const partition = turn.partitionById(topic.topicId, number);
           if (!partition || !hasActiveLeader(turn, partition)) continue;
           this.testedKinds.add(kind);
-          const error = refusalOf(turn, { ...partition, leader: id });
+          const error = turn.dryRun(() => refusalOf(turn, partition, id));
           if (error && !this.refusals.has(`${id} ${error}`))
-            this.refusals.set(`${id} ${error}`, [
-              'As the leader of {0}, broker {1} refuses a write with acks=all: {2}',
-              partitionText(partition),
-              id,
-              error,
-            ]);
+            this.refusals.set(`${id} ${error}`, { partition: partitionText(partition), leader: id, error });
         }
       }
     });
   }
 }
 
-function refusalOf(turn: Turn, partition: Partition): ErrorCode | undefined {
-  const outcome = turn.dryRun(() => appendBatch(turn, partition, /* acks=all */ -1, smallestBatch(turn.nowMs)));
+/** @param leader the partition's leader, or its preferred replica, which is elected first */
+function refusalOf(turn: Turn, before: Partition, leader: number): ErrorCode | undefined {
+  if (leader !== before.leader) turn.controller.partitions.elect(turn, before, 'preferred');
+  const partition = turn.partitionById(before.topicId, before.partition)!;
+  if (partition.leader !== leader || !hasActiveLeader(turn, partition)) return undefined;
+  const outcome = appendBatch(turn, partition, /* acks=all */ -1, smallestBatch(turn.nowMs));
   return isFailure(outcome) ? outcome.errorCode : undefined;
 }

@@ -10,9 +10,8 @@ import { hasProcess, isBroker, servingBrokerIds } from '../../../sim/model/liven
 import type { ClusterView } from '../../../sim/model/turn';
 import { changeNodes, leadsPartitions, waitForCatchUp, waitForShutdown } from '../../../sim/operations/nodes';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
-import { finishedMoveUnknowns, settingUnknowns } from '../../common/command/cluster/copyDoubts';
-import { watchElections } from '../../common/command/cluster/gainedRoles';
 import { CliRefusal } from '../../common/command/context';
+import type { Findings } from './findings';
 import { lastJoinMs } from './joinTimes';
 import { safeOrder, shrunkPartitions } from './order';
 import { type Outage, OutageTracker } from './outages';
@@ -27,14 +26,6 @@ import {
   type ThrottledFollower,
   throttleRisks,
 } from './throttles';
-import {
-  absentBrokerUnknowns,
-  controllerMachineUnknowns,
-  type Judgement,
-  judge,
-  quorumLagUnknowns,
-  unknownsOf,
-} from './verdict';
 
 /** The result of a rehearsal in which brokers are killed at the same time. */
 export interface BrokerLoss {
@@ -43,7 +34,7 @@ export interface BrokerLoss {
   readonly controllers?: readonly number[];
   /** Whether a controller can still elect leaders. */
   readonly hasController: boolean;
-  readonly judgement: Judgement;
+  readonly findings: Findings;
   readonly outages: readonly Outage[];
   /** The partitions that no other broker had in sync. */
   readonly onlyCopies: readonly string[];
@@ -89,7 +80,7 @@ export interface RollingRestart {
   readonly resumeFirst?: readonly number[];
   /** Another order would interrupt fewer partitions, because lagging brokers would catch up earlier. */
   readonly hasBetterOrder: boolean;
-  readonly judgement: Judgement;
+  readonly findings: Findings;
 }
 
 /** The running controllers that an imported cluster has on the machines of these brokers. */
@@ -112,8 +103,6 @@ export function loseBrokers(
   machineIds: readonly number[] = [],
 ): BrokerLoss {
   const controllers = session.read((view) => controllersBeside(view, machineIds));
-  const lostIds = [...brokers, ...controllers];
-  const electionUnknowns = session.read(watchElections);
   const tracker = session.read((view) => new OutageTracker(view));
   const survey = session.read((view) => surveyPartitions(view, brokers));
   // A broker outside all ISRs does not replace a lost broker, so its faults do not matter.
@@ -122,7 +111,6 @@ export function loseBrokers(
     ...outageRisks(survey),
     ...session.read((view) => [...brokerRisks(view, canReplace), ...catchUpRisks(view, brokers)]),
   ];
-  const finishedMoves = session.read(finishedMoveUnknowns);
   changeNodes(session, cause, 'broker', brokers, killNode);
   if (controllers.length > 0) changeNodes(session, cause, 'controller', controllers, killNode);
   session.settle();
@@ -131,30 +119,23 @@ export function loseBrokers(
   return session.read((view) => {
     const hasController = view.controller.isAvailable(view);
     const outages = worstFirst(tracker.outagesSinceLastCall(view));
-    const unknowns = [
-      ...unknownsOf(knowledgeOf(view), ['controllerRoles']),
-      ...quorumLagUnknowns(view, lostIds),
-      ...settingUnknowns(view, { mayStop: (id) => lostIds.includes(id), mayLead: canReplace }),
-      ...controllerMachineUnknowns(view, machineIds),
-      ...electionUnknowns(view),
-      ...finishedMoves,
-    ];
-    const judgement = judge(!hasController || outages.some(isWorseThanElection), risks, unknowns, writes.risks);
+    const hasOutage = !hasController || outages.some(isWorseThanElection);
     return {
       brokers,
       ...(controllers.length > 0 && { controllers }),
       hasController,
       outages,
-      judgement,
+      findings: { hasOutage, risks, refusedWrites: writes.refused, partitionCount: survey.partitionCount },
       onlyCopies: survey.onlyCopies,
     };
   });
 }
 
-/** Every death of a leader makes clients wait for an election. They retry, so that alone is safe. */
+/** Every death of a leader makes clients wait for an election. That alone is no harm, as long as they retry. */
 function isWorseThanElection(outage: Outage): boolean {
-  const { withoutLeaderMs, belowMinIsrMs, waitsForDead, lostRecords, hasUncleanElection } = outage;
-  return withoutLeaderMs === null || belowMinIsrMs !== 0 || waitsForDead || lostRecords > 0 || hasUncleanElection;
+  const { withoutLeaderMs, belowMinIsrMs, waitsForDead, overdueWaitMs, lostRecords, hasUncleanElection } = outage;
+  const failsWrites = withoutLeaderMs === null || belowMinIsrMs !== 0 || waitsForDead || overdueWaitMs !== undefined;
+  return failsWrites || lostRecords > 0 || hasUncleanElection;
 }
 
 function canHaveController(view: ClusterView): boolean {
@@ -201,12 +182,10 @@ export function restartBrokers(
   }
   const ids = running.map(({ id }) => id).sort((one, other) => one - other);
   const beginMs = session.currentTimeMs;
-  const electionUnknowns = session.read(watchElections);
   const firstOffset = session.read((view) => view.past.nextOffset());
   const before = session.read((view) => ({
     survey: surveyPartitions(view),
     moves: reassignmentRisks(view),
-    finishedMoves: finishedMoveUnknowns(view),
   }));
   const behindBefore = ids.filter((id) => before.survey.outOfSyncIds.has(id));
   const lagging = session.read((view) => behindBefore.flatMap((id) => [...followersOn(view, id)]));
@@ -269,37 +248,21 @@ export function restartBrokers(
     }));
   });
   const neededIds = new Set(shrunkIsrs.flatMap(({ outOfSync }) => outOfSync));
-  const judgement = session.read((view) => {
-    const knowledge = knowledgeOf(view);
-    // In a copy, the simulation only assumes that a lagging broker catches up. `unknownsOf` reports that.
-    const waitFor = hasMoves ? [] : caughtUpIds.filter((id) => !knowledge?.laggingBrokers.includes(id));
-    const risks: Phrase[] = [
-      ...controllerRisks(restarts, stoppedVoters),
-      ...before.moves,
-      ...outageRisks(before.survey),
-      ...faults,
-      ...throttleRisks(throttled),
-    ];
-    if (hasMoves && reassignmentRisks(view).length === 0)
-      risks.push(['The results below apply only after the reassignment has finished.']);
-    if (waitFor.length > 0)
-      risks.push(['Broker {0} is still catching up. Wait until it is in sync.', waitFor.join(', ')]);
-    const unknowns = [
-      ...unknownsOf(knowledge, mayBeThrottled ? ['controllerRoles', 'throttles'] : ['controllerRoles']),
-      ...quorumLagUnknowns(view, restartOrder),
-      ...settingUnknowns(view, {
-        mayStop: (id) => restartOrder.includes(id),
-        mayLead: (id) => before.survey.inSyncIds.has(id),
-      }),
-      ...electionUnknowns(view),
-      ...absentBrokerUnknowns(knowledge?.absentBrokers.filter((id) => !ids.includes(id)) ?? []),
-      ...before.finishedMoves,
-    ];
-    if (restarts.some(({ losesController }) => losesController)) {
-      for (const { id } of stoppedVoters.filter(isBroker)) neededIds.add(id);
-    }
-    return judge(hasInterruption(restarts), risks, unknowns, writes.risks);
-  });
+  if (restarts.some(({ losesController }) => losesController)) {
+    for (const { id } of stoppedVoters.filter(isBroker)) neededIds.add(id);
+  }
+  const risks: Phrase[] = [
+    ...controllerRisks(restarts, stoppedVoters),
+    ...before.moves,
+    ...outageRisks(before.survey),
+    ...faults,
+    ...throttleRisks(throttled),
+  ];
+  if (hasMoves && session.read(reassignmentRisks).length === 0)
+    risks.push(['This result applies only after the reassignment has finished.']);
+  if (!hasMoves && caughtUpIds.length > 0)
+    risks.push(['Broker {0} is still catching up. Wait until it is in sync.', caughtUpIds.join(', ')]);
+  const hasOutage = restarts.some(({ outages, staysBehind }) => outages.length > 0 || staysBehind);
   const absent = session.read((view) => view.nodes().filter(({ id }) => neededIds.has(id) && !ids.includes(id)));
   const absentIds = (areFrozen: boolean): number[] =>
     absent
@@ -307,7 +270,7 @@ export function restartBrokers(
       .sort((one, other) => one - other);
   const waitedFor = { brokers: caughtUpIds, durationMs: settledMs, ...(inSyncMs < settledMs && { inSyncMs }) };
   return {
-    judgement,
+    findings: { hasOutage, risks, refusedWrites: writes.refused, partitionCount: before.survey.partitionCount },
     restarts,
     waitedMs,
     ...(caughtUpIds.length > 0 && settledMs > 0 && { waitedFor }),
@@ -318,9 +281,4 @@ export function restartBrokers(
     // `safeOrder` moves the controller to the end. That does not count as better, so pass -1 (`noLeader`) as its id.
     hasBetterOrder: order !== 'safe' && safeOrder(shrunkIsrs, restartOrder, noLeader).join() !== restartOrder.join(),
   };
-}
-
-/** Whether a restart has interrupted a partition, or has left a broker outside an ISR. */
-export function hasInterruption(restarts: readonly Restart[]): boolean {
-  return restarts.some(({ outages, staysBehind }) => outages.length > 0 || staysBehind);
 }

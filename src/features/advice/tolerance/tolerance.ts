@@ -1,6 +1,8 @@
 import { printEnvelope } from '../../../base/text/envelope';
 import type { Phrase } from '../../../base/text/phrase';
+import { knowledgeOf } from '../../../sim/model/knowledge';
 import { isInternalTopic } from '../../../sim/model/topicNames';
+import { assumptionsText } from '../../../sim/story/knowledgeText';
 import { pathExists } from '../../../storage/store/clusterFile';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { hiddenCopyText } from '../../common/command/hiddenCopy';
@@ -92,6 +94,11 @@ export async function showTolerance(
   const hasCluster = pathExists(context.path);
   if (!hasSettings && name === undefined && !hasCluster)
     throw new CliRefusal(['There is no cluster here. Ask about settings: kafka-lab tolerance --replication-factor 3']);
+  const knowledge = hasSettings ? undefined : knowledgeOf(context.open().view);
+  if (knowledge && requiredCount !== undefined)
+    throw new CliRefusal([
+      '--require does not work on an imported cluster, because a simulation cannot vouch for the real one',
+    ]);
   const subject = hasSettings
     ? await subjectOfSettings(context, options, options.acks)
     : subjectOfCluster(context, name, options);
@@ -114,12 +121,12 @@ export async function showTolerance(
     transactionsHint: subject.transactionsHint,
     acks: options.acks,
     isAboutCluster: !hasSettings,
-    isAboutCopy: subject.isCopy === true,
+    assumptions: knowledge && assumptionsText(knowledge),
     hasOwnIds,
     cells,
     told,
     isToldShortest: told !== undefined && isShortest(told, tellable),
-    verdict: verdictOf(cells, subject),
+    verdict: knowledge ? ['In the simulation: {0}', verdictOf(cells, subject)] : verdictOf(cells, subject),
     advice: adviser.adviceFor(advised),
     textWithoutAdvice: adviser.textWithoutAdvice(advised, told),
   };

@@ -146,7 +146,7 @@ function init(context: CliContext, path: string, options: InitOptions, toCopy?: 
     hasProfile: !options.isProfileGuessed,
     controllers: options.combined ? 'combined' : separate,
   } as const;
-  const copy = toCopy && planCopy(toCopy, profile, cause, choice);
+  const copy = toCopy && planCopy(toCopy, profile, cause, choice, context.wallClock());
   const brokerCount = options.empty ? 0 : (copy?.brokers.length ?? options.brokers);
   const combined = options.combined === true;
   const { defaultControllerCount } = controllerOf(profile).quorum; // 0 with ZooKeeper.

@@ -32,7 +32,7 @@ interface Section extends ConfigEntity {
 /** The source at the start of each synonym, such as "STATIC_BROKER_CONFIG:". */
 const sourcePrefix = /(?:^|,\s*)((?:DYNAMIC|STATIC|DEFAULT)_(?:[A-Z]+_)*CONFIG):/;
 
-/** --all prints these in every release, and rehearsals depend on them. If one is missing, lines were removed. */
+/** --all prints these in every release, and the simulation depends on them. If one is missing, lines were removed. */
 const alwaysPrinted: Readonly<Record<string, readonly string[]>> = {
   topic: ['min.insync.replicas', 'unclean.leader.election.enable'],
   broker: [

@@ -3,14 +3,13 @@ import type { Phrase } from '../../../base/text/phrase';
 import { firstBrokerPort } from '../../../sim/cluster/newNodes';
 import type { CommandCause } from '../../../sim/model/causes';
 import type { ControllerPlan, PlannedBroker } from '../../../sim/model/clusterPlan';
-import { type Knowledge, knowledgeMetaName, storedKnowledge } from '../../../sim/model/knowledge';
+import { importTimeMetaName, type Knowledge, knowledgeMetaName } from '../../../sim/model/knowledge';
 import { bootstrapServer } from '../../../sim/model/ports';
 import { offsetsTopic } from '../../../sim/model/topicNames';
 import { killNodesLongAgo } from '../../../sim/operations/copiedState';
 import { importedSnapshotName, saveSnapshot } from '../../../storage/files/snapshots';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { deadNodes, deleteMarkedTopics, setPartitions } from './currentState';
-import { droppedSettingsOf } from './droppedSettings';
 import { knowledgeAbout, type UserChoice } from './knowledge';
 import { assignLogDirs, setFailedDirsAndThrottledFetches, setLogs } from './logs';
 import { plannedBrokers, plannedControllers } from './plan';
@@ -34,8 +33,15 @@ export interface CopyPlan {
   gaps(): Iterable<Phrase>;
 }
 
-export function planCopy(cluster: SavedCluster, profile: Profile, cause: CommandCause, choice: UserChoice): CopyPlan {
-  const omissions: Omissions = { configs: new Set(), ambiguousConfigs: new Set(), groups: new Set() };
+/** @param wallMs the real time of the import */
+export function planCopy(
+  cluster: SavedCluster,
+  profile: Profile,
+  cause: CommandCause,
+  choice: UserChoice,
+  wallMs: number,
+): CopyPlan {
+  const omissions: Omissions = { configs: new Set(), groups: new Set() };
   const keepsVoters = choice.controllers === undefined;
   const controllerPlan = plannedControllers(profile, cluster, keepsVoters);
   const deadIds = deadNodes(cluster, controllerPlan.voters ?? []);
@@ -46,7 +52,7 @@ export function planCopy(cluster: SavedCluster, profile: Profile, cause: Command
   while (controllerPlan.voters?.includes(assumedBroker)) assumedBroker++;
   const brokers = hasUnnamedBroker ? plannedBrokers(profile, cluster, [assumedBroker]) : named;
   const brokerIds = brokers.map(({ id }) => id);
-  let knowledge: Knowledge = {
+  const knowledge: Knowledge = {
     ...knowledgeAbout(cluster, { profile, brokerIds, deadIds, voters: controllerPlan.voters, choice }),
     ...(hasUnnamedBroker && { assumedBroker }),
   };
@@ -59,10 +65,6 @@ export function planCopy(cluster: SavedCluster, profile: Profile, cause: Command
       session.inOneTransaction(() => {
         session.change(cause, (turn) => {
           populateCluster(turn, cluster, omissions);
-          // The fact `minIsr` has its own rule for brokers that differ.
-          omissions.ambiguousConfigs.delete('min.insync.replicas');
-          const dropped = droppedSettingsOf(turn, cluster, [...omissions.configs, ...omissions.ambiguousConfigs]);
-          knowledge = { ...knowledge, ...dropped };
           assignLogDirs(turn, cluster);
           // The groups' offsets are appended to __consumer_offsets next, so its logs must be set first.
           setLogs(turn, cluster, (topic) => topic === offsetsTopic);
@@ -79,7 +81,8 @@ export function planCopy(cluster: SavedCluster, profile: Profile, cause: Command
           bootstrapAddress = bootstrapServer(turn);
         });
       });
-      session.store.setMeta(knowledgeMetaName, storedKnowledge(knowledge));
+      session.store.setMeta(knowledgeMetaName, JSON.stringify(knowledge));
+      session.store.setMeta(importTimeMetaName, String(wallMs));
       // `kafka-lab reset` restores the snapshot from `saveCopy` only if it has the same `origin` as the cluster.
       session.store.setMeta('origin', `like ${session.view.clusterId} ${session.currentTimeMs}`);
     },

@@ -1,17 +1,15 @@
 import type { Profile } from '../../../base/profiles/profile';
 import { plainText } from '../../../base/profiles/settingValues';
 import { controllerOf } from '../../../sim/cluster/controllers';
-import { noLeader } from '../../../sim/model/cluster';
 import { type FactState, type Knowledge, throttledReplicasConfigs } from '../../../sim/model/knowledge';
 import { offsetsTopic } from '../../../sim/model/topicNames';
 import { unseenTargets } from './currentState';
-import { dirCapacitiesOf, sharedDisksOf } from './disks';
+import { dirCapacitiesOf } from './disks';
 import { showsRelease } from './likelyProfile';
-import { factsOfMachines } from './machines';
+import { controllersBesideBrokers } from './machines';
 import { areBrokerConfigsComplete, brokersWithRole, configuredVoters, knownVoters } from './plan';
 import type { Gap, SavedCluster, SavedTopic } from './savedCluster';
-import { hasAllLogDirs, mayHideTopics, topicListState } from './topicList';
-import { doubtsInSettings } from './unprovedSettings';
+import { hasAllLogDirs, topicListState } from './topicList';
 
 /** The nodes of a copy, and what the user has said about them with the options of `init`. */
 export interface CopiedNodes {
@@ -57,11 +55,6 @@ export function knowledgeAbout(cluster: SavedCluster, nodes: CopiedNodes): Knowl
     if (overrides) return true;
     return nonDefaultConfigs !== undefined && !(hasMixedMinIsr && shown !== undefined && minIsrValues.has(shown));
   };
-  // The quorum's leader forgets a broker that has not fetched for some minutes.
-  const unlistedIds = cluster.hasVoterStates ? runningIds.filter((id) => !cluster.quorumMembers.has(id)) : [];
-  const quorumLag = [...new Set([...cluster.quorumLag, ...unlistedIds])]
-    .filter((id) => !deadIds.includes(id) && (brokerIds.includes(id) || knownVoters(cluster)?.includes(id)))
-    .sort((one, other) => one - other);
   const targets = unseenTargets(cluster);
   // Only kafka-topics prints "Configs:". It also asks the controller for the reassignments, and prints them.
   const isFromKafkaTopics = !cluster.apiVersions && topics.every(({ nonDefaultConfigs }) => nonDefaultConfigs);
@@ -71,9 +64,7 @@ export function knowledgeAbout(cluster: SavedCluster, nodes: CopiedNodes): Knowl
   const hasConfigs = ([topic, { nonDefaultConfigs }]: [string, SavedTopic]) =>
     nonDefaultConfigs !== undefined || cluster.topicConfigs.has(topic);
   const topicList = topicListState(cluster, runningIds);
-  const usesZooKeeper = !controllerOf(nodes.profile).quorum.brokersUseKraft;
   const dirCapacities = dirCapacitiesOf(cluster);
-  const sharedDisks = sharedDisksOf(cluster, [...dirCapacities.keys()]);
   return {
     facts: {
       wholeSource: readOrMissing(
@@ -101,18 +92,9 @@ export function knowledgeAbout(cluster: SavedCluster, nodes: CopiedNodes): Knowl
       ),
     },
     absentBrokers: deadIds.filter((id) => brokerIds.includes(id)),
-    ...replicaStates(cluster, runningIds),
-    ...(quorumLag.length > 0 && { quorumLag }),
     ...(targets.length > 0 && { unseenTargets: targets }),
-    ...(hasMixedMinIsr && { hasMixedMinIsr }),
-    ...(cluster.controllerPlan.features && { hasReadFeatures: true }),
-    ...(topicList === 'assumed' && mayHideTopics(cluster) && { mayHideTopics: true }),
     ...(cluster.staleBrokers.length > 0 && { staleBrokers: cluster.staleBrokers }),
-    // No text proves that each broker was asked: kafka-topics asks the least loaded one, and does not name it.
-    ...(usesZooKeeper && !cluster.apiVersions && { hasUncomparedMetadata: true }),
-    ...factsOfMachines(cluster),
-    ...doubtsInSettings(cluster),
-    ...(sharedDisks.length > 0 && { sharedDisks }),
+    ...controllersBesideBrokers(cluster),
     ...(dirCapacities.size > 0 && { dirCapacities: Object.fromEntries(dirCapacities) }),
   };
 }
@@ -208,22 +190,4 @@ function haveSameIds(ids: readonly number[], otherIds: readonly number[]): boole
 function lacksVoter(cluster: SavedCluster): boolean {
   const { voters = [], features } = cluster.controllerPlan;
   return !features?.['kraft.version'] && configuredVoters(cluster)?.some((id) => !voters.includes(id)) === true;
-}
-
-function replicaStates(
-  { topics, reassignments }: SavedCluster,
-  runningIds: readonly number[],
-): Pick<Knowledge, 'laggingBrokers' | 'movingPartitions'> {
-  const outOfSyncIds = new Set<number>();
-  const moving = new Set(reassignments.keys());
-  for (const [name, { partitions }] of topics) {
-    for (const [number, { leader, replicas, isr, addingReplicas, removingReplicas }] of partitions) {
-      const key = `${name}-${number}`;
-      if (addingReplicas.length + removingReplicas.length > 0) moving.add(key);
-      if (leader === noLeader) continue;
-      const adding = reassignments.get(key)?.addingReplicas ?? addingReplicas;
-      for (const id of replicas) if (!isr.includes(id) && !adding.includes(id)) outOfSyncIds.add(id);
-    }
-  }
-  return { laggingBrokers: runningIds.filter((id) => outOfSyncIds.has(id)), movingPartitions: moving.size };
 }

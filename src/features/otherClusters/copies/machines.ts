@@ -1,85 +1,33 @@
-import { groupBy } from '../../../base/protocol/perTopic';
 import type { Knowledge } from '../../../sim/model/knowledge';
 import { hostKind, listenersIn } from '../../../sim/model/listeners';
-import type { SavedCluster } from './savedCluster';
-import { propertiesByBroker } from './unprovedSettings';
+import { configuredVoterAddresses } from './plan';
+import type { SavedBroker, SavedCluster } from './savedCluster';
 
-// A copy has its own addresses. The original's tell which nodes share a machine, and which broker misleads its clients.
+// A copy has its own addresses. Only those of the original tell which controllers fail together with a broker's rack.
 
 /** Kafka advertises the machine's own name for a listener without a host. */
 const ownName = '';
 
-type FactsOfMachines = Pick<
-  Knowledge,
-  | 'controllersBeside'
-  | 'voterCountsBesideBrokers'
-  | 'zooKeeperServerCount'
-  | 'brokersSharingMachine'
-  | 'misleadingAddresses'
->;
-
-/** What the hosts in the brokers' settings show. */
-export function factsOfMachines(cluster: SavedCluster): FactsOfMachines {
-  const brokers = [...propertiesByBroker(cluster)].map(([id, properties]) => {
-    const { bound, advertised, interBroker } = listenersIn(properties, properties['advertised.host.name'] ?? ownName);
-    const hosts = [cluster.brokers.get(id)?.host ?? ownName, ...[...bound, ...advertised].map(({ host }) => host)];
-    const replicationHost = advertised.find(({ name }) => name === interBroker)?.host ?? ownName;
-    return { id, properties, advertised, replicationHost, hosts: hosts.filter(namesMachine) };
-  });
-  const addressesIn = (name: string) => brokers.flatMap(({ properties }) => properties[name]?.match(/[^,\s]+/g) ?? []);
-  const hostOf = (address: string) => address.replace(/^\d+@|:\d+$|[[\]]/g, '');
-  const runsBeside = (hosts: readonly string[], address: string) =>
-    hosts.some((host) => isSameMachine(host, hostOf(address)));
-
-  const voters = [...new Set(addressesIn('controller.quorum.voters'))];
-  const controllersBeside = brokers
-    .map(({ id, hosts }) => {
-      const ids = voters.filter((voter) => runsBeside(hosts, voter)).map((voter) => Number.parseInt(voter, 10));
-      return [id, [...new Set(ids)].filter((voterId) => !cluster.brokers.has(voterId))] as const;
+/** The separate controllers whose host in controller.quorum.voters is that of a broker. */
+export function controllersBesideBrokers(cluster: SavedCluster): Pick<Knowledge, 'controllersBeside'> {
+  const separate = configuredVoterAddresses(cluster).filter(({ id }) => !cluster.brokers.has(id));
+  const entries = [...cluster.brokers]
+    .map(([brokerId, broker]) => {
+      const hosts = hostsOf(broker);
+      const beside = separate.filter((voter) => hosts.some((host) => isSameMachine(host, voter.host)));
+      return [brokerId, beside.map(({ id }) => id)] as const;
     })
     .filter(([, ids]) => ids.length > 0);
-  // A dynamic quorum lists addresses without ids. On the machine of a combined node, the controller is that node.
-  const unnamed = [...new Set(addressesIn('controller.quorum.bootstrap.servers'))].filter(
-    (address) =>
-      !voters.some((voter) => hostOf(voter) === hostOf(address)) &&
-      !brokers.some(
-        ({ hosts, properties }) => properties['process.roles']?.includes('controller') && runsBeside(hosts, address),
-      ),
-  );
-  const zooKeeperServers = [...new Set(addressesIn('zookeeper.connect').map(withoutChroot))];
-  const separateVoters = voters.filter((voter) => !cluster.brokers.has(Number.parseInt(voter, 10)));
-  const besideBrokers = [...separateVoters, ...unnamed, ...zooKeeperServers].flatMap((address) => {
-    const broker = brokers.find(({ hosts }) => runsBeside(hosts, address));
-    return broker ? [broker] : [];
-  });
-  const voterCountsBesideBrokers = [...groupBy(besideBrokers, ({ id }) => id).values()].map(({ length }) => length);
-
-  const named = brokers.filter(({ replicationHost }) => namesMachine(replicationHost));
-  const brokersSharingMachine = named
-    .filter((own) => named.some((other) => other !== own && isSameMachine(own.replicationHost, other.replicationHost)))
-    .map(({ id }) => id);
-
-  const listeners = brokers.flatMap(({ id, advertised }) => advertised.map((listener) => ({ id, ...listener })));
-  const misleads = (own: (typeof listeners)[number]) =>
-    listeners.some((other) => {
-      if (other.id === own.id || other.name !== own.name) return false;
-      if (hostKind(own.host) === 'loopback' && hostKind(other.host) !== 'loopback') return true;
-      return namesMachine(own.host) && own.host === other.host && own.port === other.port;
-    });
-  const misleadingAddresses = [...new Set(listeners.filter(misleads).map(({ id }) => id))];
-  return {
-    ...(controllersBeside.length > 0 && { controllersBeside: Object.fromEntries(controllersBeside) }),
-    ...(voterCountsBesideBrokers.length > 0 && { voterCountsBesideBrokers }),
-    ...(zooKeeperServers.length > 0 && { zooKeeperServerCount: zooKeeperServers.length }),
-    ...(brokersSharingMachine.length > 0 && { brokersSharingMachine }),
-    ...(misleadingAddresses.length > 0 && { misleadingAddresses }),
-  };
+  return entries.length > 0 ? { controllersBeside: Object.fromEntries(entries) } : {};
 }
 
-const withoutChroot = (address: string): string => address.replace(/\/.*/, '');
-
-/** Every machine is its own localhost. */
-const namesMachine = (host: string): boolean => !['loopback', 'any'].includes(hostKind(host));
+/** The names of a broker's machine. Every machine is its own localhost, so that is none. */
+function hostsOf({ host = ownName, staticConfigs = new Map(), dynamicConfigs }: SavedBroker): readonly string[] {
+  const lines = [...staticConfigs, ...dynamicConfigs].filter(([, value]) => value !== '');
+  const { bound, advertised } = listenersIn(Object.fromEntries(lines), ownName);
+  const hosts = [host, ...[...bound, ...advertised].map((listener) => listener.host)];
+  return hosts.filter((each) => !['loopback', 'any'].includes(hostKind(each)));
+}
 
 /** One file may have the full name of a machine, and another one only its first part. */
 function isSameMachine(one: string, other: string): boolean {

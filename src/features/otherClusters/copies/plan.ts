@@ -74,12 +74,19 @@ export function knownVoters(cluster: SavedCluster): readonly number[] | undefine
 }
 
 /** The ids in a broker's controller.quorum.voters; undefined if no broker has that setting. */
-export function configuredVoters({ brokers }: SavedCluster): readonly number[] | undefined {
+export function configuredVoters(cluster: SavedCluster): readonly number[] | undefined {
+  const ids = configuredVoterAddresses(cluster).map(({ id }) => id);
+  return ids.length > 0 ? [...new Set(ids)] : undefined;
+}
+
+/** The entries of controller.quorum.voters, from the first broker that has this setting. */
+export function configuredVoterAddresses({ brokers }: SavedCluster): readonly { id: number; host: string }[] {
   for (const { staticConfigs } of brokers.values()) {
-    const ids = staticConfigs?.get('controller.quorum.voters')?.match(/\d{1,10}(?=@)/g);
-    if (ids) return [...new Set(ids.map(Number))];
+    const entries = [...(staticConfigs?.get('controller.quorum.voters') ?? '').matchAll(/(\d{1,10})@([^,\s]*)/g)];
+    if (entries.length > 0)
+      return entries.map(([, id, address]) => ({ id: Number(id), host: address!.replace(/:\d+$|[[\]]/g, '') }));
   }
-  return undefined;
+  return [];
 }
 
 /**

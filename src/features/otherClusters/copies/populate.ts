@@ -8,7 +8,6 @@ import { aliveBrokerIds } from '../../../sim/model/liveness';
 import { offsetsTopic } from '../../../sim/model/topicNames';
 import type { Turn } from '../../../sim/model/turn';
 import { addTopic, overwriteConfig } from '../../../sim/operations/copiedState';
-import { mayMatter } from './droppedSettings';
 import { isUnknownFormat } from './likelyProfile';
 import { copiedCordon, cordonSetting, isMissingInSomeTopic, isNeverCopied, sharedProperties } from './plan';
 import type { SavedCluster, SavedOffset, SavedTopic } from './savedCluster';
@@ -17,8 +16,6 @@ import type { SavedCluster, SavedOffset, SavedTopic } from './savedCluster';
 export interface Omissions {
   /** Settings that the release does not know. */
   readonly configs: Set<string>;
-  /** Settings whose value may be a topic's own, or that of the one broker that has answered. */
-  readonly ambiguousConfigs: Set<string>;
   /** Groups whose offsets could not be written. */
   readonly groups: Set<string>;
 }
@@ -49,10 +46,8 @@ export function populateCluster(turn: Turn, cluster: SavedCluster, omissions: Om
     // If the brokers' settings are unknown, inherited settings are set on the topic itself. So is a value that no
     // broker has, because its line among the topic's own settings may be missing.
     const shown = ownConfigs(topic, inherited).filter(
-      ([key, value]) => !overrides || !areBrokerConfigsKnown || (mayMatter(key) && !isFromBroker(key, value)),
+      ([key, value]) => !overrides || !areBrokerConfigsKnown || !isFromBroker(key, value),
     );
-    for (const [key, value] of overrides ? [] : (topic.nonDefaultConfigs ?? []))
-      if (isFromBroker(key, value) && brokerValues.get(key)!.size > 1) omissions.ambiguousConfigs.add(key);
     const configs = new Map([...shown, ...(overrides ?? [])]);
     for (const [key, value] of configs)
       if (catalogOf(turn).topic.has(key) && !isUnknownFormat(turn.profile.id, key, value))

@@ -7,47 +7,28 @@ import type { SavedCluster } from './savedCluster';
 /** A voter that has not fetched for this time (ms) is dead. A running voter fetches twice a second. */
 const voterTimeoutMs = 10_000;
 
-/** A node that has not fetched for this time (ms) has missed a fetch. */
-const maxFetchPauseMs = 1000;
-/** A node lags if its log has been incomplete this long (ms): the default of controller.quorum.fetch.timeout.ms. */
+/** A voter lags if its log has been incomplete this long (ms): the default of controller.quorum.fetch.timeout.ms. */
 const maxLagMs = 2000;
-/** A node also lags if it lacks more than this number of records. */
+/** A voter also lags if it lacks more than this number of records. */
 const maxLagRecords = 1000;
 
-/** A voter or an observer of the KRaft quorum, as the quorum's leader sees it. */
-export interface QuorumReplica {
+/** A voter of the KRaft quorum, as the quorum's leader sees it. */
+export interface Voter {
   readonly id: number;
-  /** The number of records that it lacks. */
-  readonly lag: number;
   /** When it last fetched, in ms on any clock. Undefined if it has never fetched from this leader. */
   readonly lastFetchMs: number | undefined;
-  /** When it last had the whole log, on the same clock. Undefined if it never had it under this leader. */
-  readonly lastCaughtUpMs: number | undefined;
 }
 
-/** Stores the voters of the quorum, its leader, which voters are dead, and which nodes lag. */
-export function setVoters(
-  cluster: SavedCluster,
-  voters: readonly QuorumReplica[],
-  observers: readonly QuorumReplica[],
-  leaderId: number,
-): void {
+/** Stores the voters of the quorum, its leader, and which voters are dead. */
+export function setVoters(cluster: SavedCluster, voters: readonly Voter[], leaderId: number): void {
   const ids = voters.map(({ id }) => id).sort((one, other) => one - other);
   cluster.controllerPlan = { ...cluster.controllerPlan, voters: ids, activeId: leaderId };
   const latestMs = voters.reduce((latest, { lastFetchMs = latest }) => Math.max(latest, lastFetchMs), -Infinity);
-  const isOlder = (timeMs: number | undefined, limitMs: number) => timeMs === undefined || latestMs - timeMs > limitMs;
-  const lags = ({ lag, lastFetchMs, lastCaughtUpMs }: QuorumReplica) =>
-    lag > maxLagRecords || isOlder(lastFetchMs, maxFetchPauseMs) || isOlder(lastCaughtUpMs, maxLagMs);
   cluster.deadVoters.clear();
-  cluster.quorumLag.clear();
-  for (const observer of observers) cluster.quorumLag.add(observer.id);
-  // A broker with a new disk has two rows for some minutes. The row of its old disk does not count.
-  for (const observer of observers) if (!lags(observer)) cluster.quorumLag.delete(observer.id);
-  for (const voter of voters.filter(({ id }) => id !== leaderId)) {
-    if (isOlder(voter.lastFetchMs, voterTimeoutMs)) cluster.deadVoters.add(voter.id);
-    if (lags(voter)) cluster.quorumLag.add(voter.id);
+  for (const { id, lastFetchMs } of voters) {
+    const isSilent = lastFetchMs === undefined || latestMs - lastFetchMs > voterTimeoutMs;
+    if (isSilent && id !== leaderId) cluster.deadVoters.add(id);
   }
-  cluster.quorumMembers = new Set([...voters, ...observers].map(({ id }) => id));
   cluster.hasVoterStates = true;
 }
 
@@ -104,8 +85,7 @@ function replicationParsers({ cluster, command, atEnd }: Output): readonly Entry
   let table: {
     columns: readonly string[];
     location: Message;
-    voters: Map<number, QuorumReplica>;
-    observers: QuorumReplica[];
+    voters: Map<number, Voter>;
     leaderId?: number;
   };
   const heading: EntryParser = {
@@ -116,12 +96,12 @@ function replicationParsers({ cluster, command, atEnd }: Output): readonly Entry
       const columns = joinWrappedRow(lines, isWhole);
       if (!columns) return undefined;
       return (location) => {
-        const own: typeof table = { columns, location, voters: new Map(), observers: [] };
+        const own: typeof table = { columns, location, voters: new Map() };
         table = own;
         atEnd.push(() => {
           // After a filter, voters may be missing.
           if (own.leaderId === undefined || command.filter !== undefined) cluster.unreadLines.push(location);
-          else setVoters(cluster, [...own.voters.values()], own.observers, own.leaderId);
+          else setVoters(cluster, [...own.voters.values()], own.leaderId);
         });
       };
     },
@@ -139,11 +119,9 @@ function replicationParsers({ cluster, command, atEnd }: Output): readonly Entry
       const [caughtUp, lag] = [cell('LastCaughtUpTimestamp')!, cell('Lag')!];
       if (![fetched, caughtUp].every((time) => /^-?\d+(?:ago)?$/.test(time)) || !/^-?\d+$/.test(lag)) return undefined;
       const [id, status] = [Number(cells[0]), cells.at(-1)];
-      const replica = { id, lag: Number(lag), lastFetchMs: timeOf(fetched), lastCaughtUpMs: timeOf(caughtUp) };
       return () => {
         if (status === 'Leader') table.leaderId = id;
-        if (status === 'Observer') table.observers.push(replica);
-        else table.voters.set(id, replica);
+        if (status !== 'Observer') table.voters.set(id, { id, lastFetchMs: timeOf(fetched) });
       };
     },
   };

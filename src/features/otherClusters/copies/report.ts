@@ -2,7 +2,7 @@ import { compareTexts } from '../../../base/compareTexts';
 import type { Profile } from '../../../base/profiles/profile';
 import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import type { Knowledge } from '../../../sim/model/knowledge';
-import { gapTexts, unreadFactText } from '../../../sim/story/knowledgeText';
+import { gapTexts } from '../../../sim/story/knowledgeText';
 import { apiVersionDistance } from './likelyProfile';
 import type { Omissions } from './populate';
 import type { Gap, SavedCluster } from './savedCluster';
@@ -78,7 +78,8 @@ export function* omissionTexts(
 
 /** Sentences about the facts that a copy assumes or lacks. */
 export function* knowledgeTexts(knowledge: Knowledge): Iterable<Phrase> {
-  if (knowledge.facts.topics === 'missing') yield unreadFactText(knowledge, 'topics');
+  if (knowledge.facts.topics === 'missing')
+    yield ['The source is filtered or incomplete. It lacks topics, healthy partitions or their settings.'];
   yield* gapTexts(knowledge);
 }
 

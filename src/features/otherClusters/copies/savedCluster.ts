@@ -61,7 +61,6 @@ export interface SavedDir {
   readonly sizes: ReadonlyMap<string, number>;
   /** Only a running cluster reports it, since Kafka 3.3. */
   readonly freeBytes?: number | undefined;
-  readonly totalBytes?: number | undefined;
   /** What running moves between the broker's directories still have to write into this one. */
   readonly arrivingBytes?: number;
 }
@@ -136,12 +135,8 @@ export interface SavedCluster {
   controllerPlan: ControllerPlan;
   /** The ids of KRaft voters that have stopped fetching from the quorum's leader. */
   readonly deadVoters: Set<number>;
-  /** The ids of voters and observers that lag in the metadata log, or that missed their latest fetches. */
-  readonly quorumLag: Set<number>;
   /** Whether `kafka-metadata-quorum describe --status` shows that no voter lags. */
   areVotersCaughtUp: boolean;
-  /** The ids of all voters and observers that the quorum's leader has listed. */
-  quorumMembers: ReadonlySet<number>;
   /** With ZooKeeper: the brokers whose metadata differs from the controller's. */
   staleBrokers: readonly number[];
   /** Whether the source shows which voters fetch. If not, an empty `deadVoters` means nothing. */
@@ -173,9 +168,7 @@ export function emptySavedCluster(): SavedCluster {
     racks: new Map(),
     controllerPlan: {},
     deadVoters: new Set(),
-    quorumLag: new Set(),
     areVotersCaughtUp: false,
-    quorumMembers: new Set(),
     staleBrokers: [],
     hasVoterStates: false,
     gaps: new Map(),

@@ -35,7 +35,7 @@ export function topicListState(cluster: SavedCluster, runningIds: readonly numbe
 }
 
 /** Whether the brokers' settings show an authorizer, or lack its line. A listing of ZooKeeper passes no authorizer. */
-export function mayHideTopics(cluster: SavedCluster): boolean {
+function mayHideTopics(cluster: SavedCluster): boolean {
   const mayHaveAuthorizer = [...cluster.brokers.values()].some(
     ({ staticConfigs, printedNames }) =>
       staticConfigs?.get(authorizerName) || printedNames?.has(authorizerName) === false,

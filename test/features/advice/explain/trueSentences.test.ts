@@ -105,7 +105,7 @@ test('a rehearsal knows that a starting broker can become the leader', async () 
     'kafka-lab clock advance 3s',
   );
   const { offline, partitions } = JSON.parse(
-    await lab.ok('kafka-lab rehearse lose 2 --no-require-safe --format json'),
+    await lab.outputOf('kafka-lab rehearse lose 2 --format json', { exitCode: 1 }),
   ).data;
   expect([offline, partitions[0].nextLeader]).toEqual([0, 3]);
 });

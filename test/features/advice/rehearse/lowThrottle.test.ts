@@ -9,9 +9,9 @@ test('a rehearsal promises no end if writes can use up the throttle', async () =
   write('plan.json', JSON.stringify({ version: 1, partitions: [{ topic: 't', partition: 0, replicas: [1, 3] }] }));
   const rehearse = (rest: string) => run(`kafka-lab rehearse reassign plan.json --throttle ${rest}`);
   expect(await rehearse('500')).toMatchObject({
-    out: expect.stringMatching(/^Verdict: unknown\n- Writes to any topic.*Without writes, the plan completes/s),
-    exitCode: 1,
+    out: expect.stringMatching(/^In the simulation, the plan completed without writes.*\nWrites to any topic/),
+    exitCode: 0,
   });
   expect(JSON.parse((await rehearse('500 --format json')).out).data.canStall).toBe(true);
-  expect(await rehearse('1000000')).toMatchObject({ out: expect.stringContaining('The plan completes'), exitCode: 0 });
+  expect(await rehearse('1000000')).toMatchObject({ out: expect.stringContaining('the plan completed:'), exitCode: 0 });
 });

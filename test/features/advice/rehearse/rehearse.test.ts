@@ -48,9 +48,7 @@ describe.each(profiles)('kafka-lab rehearse in %s', (profile, sessionMs) => {
       waiting: 0,
       interrupted: 1,
       lostRecords: 0,
-      verdict: 'not safe',
       risks: [],
-      unknowns: [],
     });
     // `withoutLeaderMs` is null if the partition stays offline. `nextLeader` is null if no new leader is elected.
     expect(
@@ -67,7 +65,9 @@ describe.each(profiles)('kafka-lab rehearse in %s', (profile, sessionMs) => {
       ['moved-0', sessionMs, 2],
     ]);
     const { stdout } = sandbox.run('kafka-lab rehearse lose 3');
-    expect(stdout).toMatch(/^Verdict: not safe\nIf broker 3 dies:\n2 partitions offline until a broker returns\n/);
+    expect(stdout).toMatch(
+      /^In the simulation, 2 of 7 partitions had no leader while broker 3 was down.\nAlso: 2 of 7 partitions refused /,
+    );
     expect(stdout).toMatch(/\nsingle +0, 2 +until a broker returns +- +offline\n/);
     expect(readFileSync(sandbox.file).equals(before)).toBe(true);
     // When the broker is really killed, the predicted partitions are offline.
@@ -120,7 +120,7 @@ describe.each(profiles)('kafka-lab rehearse in %s', (profile, sessionMs) => {
       if (topic === 'strict') expect(withoutLeaderMs).toBe(0);
     }
     expect(sandbox.run('kafka-lab rehearse restart').stdout).toMatch(
-      /^Verdict: not safe\nRestart of broker 1: 1 partition interrupted\n/,
+      /^In the simulation, single-0 had no leader .* broker 3.\nAlso: strict-0 refused .* brokers 1, 2.\n/,
     );
   });
 });

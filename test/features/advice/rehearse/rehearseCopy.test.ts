@@ -127,14 +127,14 @@ describe.each(['2.8-zk', '4.3-kraft'])('on a copy in %s', (profile) => {
     });
     expect(rehearsalJson('lose 2')).toMatchObject({ belowMinIsr: 1 });
     const order = profile === '2.8-zk' ? '3, 2, 4, 1' : '3, 2, 1, 4';
-    expect(rehearse('restart --safe-order').stdout).toContain(`found: ${order}\nVerdict: unknown\n`);
+    expect(rehearse('restart --safe-order').stdout).toContain(`found: ${order}\n`);
     expect(rehearsalJson('restart 3 2 1')).toMatchObject({ hasBetterOrder: false, partitions: [] });
   });
 
-  test('no order is safe while a needed broker is dead', () => {
+  test('no order helps while a needed broker is dead', () => {
     initCopy(profile, topicOutput('a', '1,2,3', '1,2', 'min.insync.replicas=2'));
     expect(rehearse('restart --safe-order').stdout).toMatch(
-      /^kafka-lab found no order without an interruption.*before the rolling restart: 3\n/s,
+      /^In the simulation, a-0 refused writes.*before the rolling restart: 3\n/s,
     );
   });
 

@@ -69,10 +69,14 @@ async function formatted(file, options = '', id = clusterId) {
 async function showAll(id?: number): Promise<void> {
   const lines = ['status', 'status --format json', 'events', 'broker list', 'controller list', 'metrics', 'verify'];
   lines.push('ledger', `timeline --svg ${join(home, `${fileCount++}.svg`)}`);
-  if (id !== undefined)
-    lines.push(`log ${id}`, `explain broker ${id}`, `broker config ${id}`, 'rehearse restart --no-require-safe');
+  if (id !== undefined) lines.push(`log ${id}`, `explain broker ${id}`, `broker config ${id}`);
   for (const line of lines)
     expect(await outputOf(`kafka-lab ${line}`), line).not.toMatch(/undefined(?!>)|NaN|Infinity/);
+  if (id === undefined) return;
+  // Its exit code says whether this cluster can spare a broker.
+  const rehearsal = { name: 'kafka-lab', argv: ['rehearse', 'restart'], home, folder: home, input: new Uint8Array() };
+  const text = (await answerCall(rehearsal)).texts.map((each) => each.text).join('');
+  expect(text).toMatch(/^In the simulation, (?!.*(?:undefined|NaN|Infinity))/s);
 }
 
 async function useTopic(replicationFactor = 3): Promise<void> {

@@ -191,38 +191,21 @@ Topic: a Partition: 1 Leader: 2 Replicas: 2 Isr: 2`;
   expect(knowledgeAbout(cluster, nodes).dirCapacities).toEqual({ 1: { '/data': 530 } });
 });
 
-test('a running move between directories takes room, and the disks of one host may be one', async () => {
+test('a running move between directories takes room', async () => {
   const text = 'Topic: a PartitionCount: 1\nTopic: a Partition: 0 Leader: 1 Replicas: 1 Isr: 1';
   const cluster = parseSavedOutput([{ name: 'topics', text }]);
-  const dir = (logDir: string, totalBytes: number, partitionSize = 0, isFutureKey = false) => {
+  const dir = (logDir: string, partitionSize = 0, isFutureKey = false) => {
     const topics = partitionSize
       ? [{ name: 'a', partitions: [{ partitionIndex: 0, partitionSize, isFutureKey }] }]
       : [];
-    return { errorCode: 'NONE', logDir, totalBytes, usableBytes: 500, topics };
+    return { errorCode: 'NONE', logDir, usableBytes: 500, topics };
   };
-  for (const [id, host, results] of [
-    [1, 'k1', [dir('/x', 1000, 100), dir('/y', 2000, 30, true)]],
-    [2, 'K1', [dir('/z', 2000)]],
-    [3, 'k3', [dir('/y', 2000)]],
-  ] as const) {
-    cluster.brokers.set(id, { host, dynamicConfigs: new Map() });
-    const sendRequest = async (name: string) =>
-      name === 'DescribeLogDirs' ? { results } : { results: [], groups: [] };
-    await readBroker({ sendRequest } as ReadOnlyConnection, cluster, id, []);
-  }
-  const nodes = { profile: profiles['4.3-kraft'], brokerIds: [1, 2, 3], deadIds: [], voters: undefined, choice: {} };
-  expect(knowledgeAbout(cluster, nodes)).toMatchObject({
-    dirCapacities: { 1: { '/x': 600, '/y': 430 } },
-    sharedDisks: [
-      {
-        dirs: [
-          { broker: 1, path: '/y' },
-          { broker: 2, path: '/z' },
-        ],
-        repeatedBytes: 500,
-      },
-    ],
-  });
+  const results = [dir('/x', 100), dir('/y', 30, true)];
+  cluster.brokers.set(1, { dynamicConfigs: new Map() });
+  const sendRequest = async (name: string) => (name === 'DescribeLogDirs' ? { results } : { results: [], groups: [] });
+  await readBroker({ sendRequest } as ReadOnlyConnection, cluster, 1, []);
+  const nodes = { profile: profiles['4.3-kraft'], brokerIds: [1], deadIds: [], voters: undefined, choice: {} };
+  expect(knowledgeAbout(cluster, nodes).dirCapacities).toEqual({ 1: { '/x': 600, '/y': 430 } });
 });
 
 test('a request that the broker does not offer is not sent, and the rest is read', async () => {

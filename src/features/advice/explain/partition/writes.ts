@@ -12,6 +12,7 @@ import { isIsrTooSmall } from '../../../../sim/model/partitionHealth';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../../sim/model/turn';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
+import { deliveryTimeoutMs } from '../../../common/command/cluster/deliveryTimeout';
 import { smallestBatch } from '../../../common/command/cluster/smallestBatch';
 import { leadsInOldEpoch } from '../../../common/findings/staleLeaders';
 import { hangingFollowers, unmeetableSizeLimit } from '../../../common/obstacles/blockedWrites';
@@ -131,9 +132,6 @@ export function writeStatus(view: StoredCluster, partition: Partition, isOffline
       }),
   };
 }
-
-/** The default of the producer's delivery.timeout.ms. */
-const deliveryTimeoutMs = 120_000;
 
 /**
  * Writes a record in a copy, and waits for its answer. A follower that has all records stays in the ISR until then.

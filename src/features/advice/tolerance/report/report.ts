@@ -10,7 +10,6 @@ import {
 } from '../../../../base/text/phrase';
 import { tableLines } from '../../../../base/text/table';
 import { offsetsTopic } from '../../../../sim/model/topicNames';
-import { uncheckedOnCopyText } from '../../../common/command/cluster/copyDoubts';
 import type { Canvas } from '../../../common/command/printing/canvas';
 import { sentenceLines } from '../../rehearse/layout';
 import { replicaCount, type Shape } from '../model/shape';
@@ -32,7 +31,8 @@ export interface Report extends Pick<Subject, 'dependencies' | 'transactionsHint
   readonly acks: AwaitedAcks;
   /** The question is about partitions of a cluster, and not about settings. */
   readonly isAboutCluster: boolean;
-  readonly isAboutCopy: boolean;
+  /** What an imported cluster assumes. Undefined for any other. */
+  readonly assumptions: Phrase | undefined;
   /** The user knows the brokers by their ids, from a cluster or from `--racks`. */
   readonly hasOwnIds: boolean;
   readonly cells: readonly ProvedCell[];
@@ -64,11 +64,6 @@ const goalHeads: Readonly<Record<Goal, Phrase>> = {
 };
 
 const goalFields = { stop: 'stopsWrites', lose: 'losesRecord', read: 'stopsReads' } as const;
-
-const scopeTexts: readonly Phrase[] = [
-  ['This is a simulation of what was read: leaders, ISRs and the quorum.'],
-  uncheckedOnCopyText,
-];
 
 /** JSON output names at most this many partitions for each number. */
 const maxNamedPartitions = 1000;
@@ -181,9 +176,7 @@ export function* reportLines(report: Report, canvas: Canvas): Iterable<string> {
   yield* sentenceLines(canvas, report.controllersText, paint.faint);
   if (report.transactionsHint) yield* sentenceLines(canvas, report.transactionsHint, paint.faint);
   for (const note of [...report.unknowns, ...report.notes]) yield* sentenceLines(canvas, note, paint.warning);
-  // A doubt already says that the numbers may be too high.
-  if (report.isAboutCopy && report.unknowns.length === 0)
-    for (const text of scopeTexts) yield* sentenceLines(canvas, text, paint.faint);
+  if (report.assumptions) yield* sentenceLines(canvas, report.assumptions, paint.faint);
   yield '';
   if (isAboutCluster && groups.length > 1) {
     const stop = fewestOf(cells.filter(({ goal }) => goal === 'stop'));

@@ -3,7 +3,6 @@ import { isZooKeeper } from '../../../../sim/cluster/containers/storedProject';
 import { isFollowedByMajority, voters } from '../../../../sim/cluster/kraft/quorum';
 import type { ClusterNode } from '../../../../sim/model/cluster';
 import { projectOf } from '../../../../sim/model/containers';
-import { knowledgeOf } from '../../../../sim/model/knowledge';
 import { isLinked } from '../../../../sim/model/linkedNodes';
 import { isBroker } from '../../../../sim/model/liveness';
 import type { ClusterView } from '../../../../sim/model/turn';
@@ -79,8 +78,7 @@ export class Places {
     const containers = this.kraftVoters.length > 0 ? [] : (projectOf(this.view)?.containers.filter(isZooKeeper) ?? []);
     if (containers.length > 0)
       return containers.filter(({ state }) => state === 'running').length - Math.floor(containers.length / 2);
-    const voterCount =
-      this.kraftVoters.length || this.separateIds.length || (knowledgeOf(this.view)?.zooKeeperServerCount ?? 0);
+    const voterCount = this.kraftVoters.length || this.separateIds.length;
     if (this.combinedIds.length > 0 || voterCount === 0) return undefined;
     if (this.kraftVoters.length === 0) return Math.ceil(voterCount / 2);
     if (this.view.cuts().length > 0) return this.failuresToStopElections(this.kraftVoters, 0);

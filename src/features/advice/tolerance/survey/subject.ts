@@ -16,7 +16,8 @@ import type { Blueprint } from './blueprint';
 import { firstTopic } from './comingTopics';
 import { conditionOf } from './condition';
 import { type Dependency, dependenciesOf, whyNotCounted } from './dependencies';
-import { type Doubt, doubtsAbout, doubtsAboutLeaders } from './doubts';
+import { type Doubt, doubtsAbout } from './doubts';
+import { doubtsAboutLeaders } from './leaderSettings';
 import { fitsSearch, PartitionReader } from './partitionReader';
 import { type GivenRacks, Places } from './places';
 import type { ShapeGroup } from './survey';
@@ -36,7 +37,6 @@ export interface Subject {
   readonly controllersText: Phrase;
   readonly doubts: readonly Doubt[];
   /** It is a copy of a real cluster. */
-  readonly isCopy?: boolean;
   readonly notes: readonly Phrase[];
 }
 
@@ -64,7 +64,7 @@ export function readSubject(view: ClusterView, name: string | undefined, options
   const brokers = view.nodes().filter(isBroker);
   const condition = conditionOf(view, places);
   const survey = new PartitionReader(view, options.acks, places, condition);
-  const doubts = [...doubtsAbout(view, places, name === undefined)];
+  const doubts = [...doubtsAbout(view, places)];
   const notes: Phrase[] = [];
   const votersRack = places.decidingRackWithoutBrokers;
   if (votersRack !== undefined) notes.push(['The rack {0} has no broker, but elections stop if it fails.', votersRack]);
@@ -114,7 +114,6 @@ export function readSubject(view: ClusterView, name: string | undefined, options
     blueprint: { brokerIds, combinedIds, separateIds, hasRacks, racksById, sets },
     needsRepair: hasTrouble || condition.hasClusterTrouble || !brokerIds.every((id) => condition.reader.isServing(id)),
     controllersText: places.votersText,
-    isCopy,
     doubts: [...doubts, ...dependencies.flatMap((each) => each.doubts ?? [])],
     notes: [...notes, ...dependencies.flatMap((each) => each.notes ?? [])],
   };

@@ -59,7 +59,7 @@ async function readLogDirs(connection: ReadOnlyConnection, cluster: SavedCluster
   const error = errorCode === 'NONE' && results.length === 0 ? 'CLUSTER_AUTHORIZATION_FAILED' : errorCode;
   if (!isOkElseRecordGap(cluster, error, 'log sizes of brokers', String(id))) return;
   const currentSizes = new Map(results.flatMap(({ topics }) => [...sizesIn(topics, 'current')]));
-  const dirs = results.map(({ errorCode, logDir, topics, totalBytes, usableBytes = -1 }): SavedDir => {
+  const dirs = results.map(({ errorCode, logDir, topics, usableBytes = -1 }): SavedDir => {
     let arrivingBytes = 0;
     for (const [name, bytes] of sizesIn(topics, 'future'))
       arrivingBytes += Math.max(0, (currentSizes.get(name) ?? 0) - bytes);
@@ -80,7 +80,6 @@ async function readLogDirs(connection: ReadOnlyConnection, cluster: SavedCluster
       path: logDir,
       hasFailed: errorCode !== 'NONE',
       sizes: sizesIn(topics, 'current'),
-      totalBytes,
       arrivingBytes,
       freeBytes: usableBytes < 0 ? undefined : usableBytes,
     };

@@ -3,7 +3,7 @@ import type { Request, Response } from '../../../../base/protocol/messages';
 import { verbatim } from '../../../../base/text/phrase';
 import { noLeader } from '../../../../sim/model/cluster';
 import { offsetsTopic } from '../../../../sim/model/topicNames';
-import { type QuorumReplica, setVoters } from '../quorumParsers';
+import { setVoters } from '../quorumParsers';
 import { recordGap, type SavedCluster, type SavedPartition } from '../savedCluster';
 import { isOkElseRecordGap } from './gaps';
 import type { ReadOnlyConnection } from './readingConnection';
@@ -152,20 +152,16 @@ export async function readQuorum(connection: ReadOnlyConnection, cluster: SavedC
   });
   const quorum = topics[0]?.partitions[0];
   if (!isOkElseRecordGap(cluster, quorum?.errorCode ?? errorCode, 'the controller quorum') || !quorum) return;
-  const { currentVoters, observers, leaderId, leaderEpoch, highWatermark } = quorum;
-  const timeOf = (timestamp = -1) => (timestamp < 0 ? undefined : timestamp);
-  const replicaOf = (state: (typeof currentVoters)[number]): QuorumReplica => ({
-    id: state.replicaId,
-    lag: highWatermark - state.logEndOffset,
-    lastFetchMs: timeOf(state.lastFetchTimestamp),
-    lastCaughtUpMs: timeOf(state.lastCaughtUpTimestamp),
-  });
-  setVoters(cluster, currentVoters.map(replicaOf), observers.map(replicaOf), leaderId);
+  const { currentVoters, leaderId, leaderEpoch } = quorum;
+  const voters = currentVoters.map(({ replicaId: id, lastFetchTimestamp = -1 }) => ({
+    id,
+    lastFetchMs: lastFetchTimestamp < 0 ? undefined : lastFetchTimestamp,
+  }));
+  setVoters(cluster, voters, leaderId);
   cluster.controllerPlan = { ...cluster.controllerPlan, epoch: leaderEpoch };
   // Version 0 has no times.
   if (connection.maxVersionOf('DescribeQuorum') === 0) {
     cluster.deadVoters.clear();
-    cluster.quorumLag.clear();
     cluster.hasVoterStates = false;
   }
 }

@@ -5,8 +5,12 @@ const server = '--bootstrap-server localhost:9092';
 
 /** Broker 2, the preferred leader of t-0, has just started, and lacks one record. */
 async function afterStart(catchUp: string, rate: number) {
-  const { succeed } = terminalFolder();
-  const say = async (line: string) => (await succeed(`kafka-lab ${line}`)).out.replaceAll(/\s+/g, ' ');
+  const { run, succeed } = terminalFolder();
+  const say = async (line: string, exitCode = 0) => {
+    const answer = await run(`kafka-lab ${line}`);
+    expect(answer.exitCode, answer.err).toBe(exitCode);
+    return answer.out.replaceAll(/\s+/g, ' ');
+  };
   await say('init --seed 7');
   const configs = '--config min.insync.replicas=2 --config leader.replication.throttled.replicas=0:1';
   await succeed(`kafka-topics ${server} --create --topic t --replica-assignment 2:1:3 ${configs}`);
@@ -20,9 +24,7 @@ it('waits for a long catch-up, says so, and does not blame an idle throttle', as
   const say = await afterStart('10m', 10_000_000);
   expect(await say('explain t-0 --all')).toContain('the preferred leader leads again');
   expect(await say('explain')).toContain('In 10 min, all replicas of t-0 are in sync.');
-  expect(await say('rehearse restart 1 --no-require-safe')).toMatch(
-    /In sync again after 10 min: broker 2\. An earlier stop/,
-  );
+  expect(await say('rehearse restart 1', 1)).toMatch(/In sync again after 10 min: broker 2\. An earlier stop/);
   await say('clock advance 10m');
   const events = await say('events');
   expect(events).toContain('broker 2 caught up');

@@ -37,16 +37,15 @@ test('a migration alone does not count as two active controllers', () => {
   expect(lab('metrics').stdout).toContain('All metrics are healthy');
 });
 
-test('no restart order is safe if a broker stays outside an ISR', () => {
+test('no restart order helps if a broker stays outside an ISR', () => {
   prepare('4.3-kraft', 'fault cut 1 2');
   const { stdout } = lab('rehearse restart --safe-order');
-  expect(stdout).toContain('kafka-lab found no order without an interruption');
-  expect(stdout).toContain('do not return to all their ISRs after the restart: 1');
+  expect(stdout).toContain('broker 1 did not return to every ISR after the restart');
 });
 
 test('a plan is tested through a broker that clients can reach', () => {
   prepare('3.9-zk', 'broker stop 1', 'broker start 1', 'fault cut 1 clients');
-  expect(lab('rehearse reassign plan.json').stdout).toContain('The plan completes');
+  expect(lab('rehearse reassign plan.json').stdout).toContain('the plan completed');
 });
 
 test('explain names slow links and full disks', () => {

@@ -11,7 +11,8 @@ const server = '--bootstrap-server localhost:9092';
 
 const lab = (words) => sandbox.run(`kafka-lab ${words}`);
 const json = (words) => JSON.parse(lab(`${words} --format json`).stdout).data;
-const unknownFacts = (words) => json(`rehearse ${words}`).unknowns.map(({ fact }) => fact);
+const exitCodeOf = (words) => lab(`rehearse ${words}`).exitCode;
+const [harm, noHarm, noHarmOnImport] = [1, 0, 3];
 
 function save(name, text) {
   mkdirSync(sandbox.folder, { recursive: true });
@@ -34,7 +35,7 @@ function simulate(options, ...commands) {
   for (const command of commands) expect(lab(command).stderr).toBe('');
 }
 
-/** Replaces the cluster by a copy that has the facts for a verdict. */
+/** Replaces the cluster by a copy that has read all facts. */
 function copyWithAllFacts(editQuorum = (text) => text, quorumOption = '--replication') {
   const commands = ['kafka-topics', 'kafka-configs --all --entity-type brokers', 'kafka-log-dirs'];
   const texts = commands.map((command) => sandbox.run(`${command} ${server} --describe`).stdout);
@@ -51,9 +52,9 @@ const alter = (entity, configs) =>
 describe('a setting of one broker', () => {
   test('counts when that broker becomes the leader', () => {
     simulate('--profile 3.9-zk', 'broker stop 2', 'broker start 2 --broker-config min.insync.replicas=3');
-    expect(json('rehearse lose 1')).toMatchObject({ verdict: 'not safe', partitions: [{ isrSize: 2, minIsr: 3 }] });
-    expect(json('rehearse lose 3').verdict).toBe('safe');
-    expect(json('rehearse restart').verdict).toBe('not safe');
+    expect(json('rehearse lose 1')).toMatchObject({ partitions: [{ isrSize: 2, minIsr: 3 }] });
+    expect(exitCodeOf('lose 3')).toBe(noHarm);
+    expect(exitCodeOf('restart')).toBe(harm);
     savePlan({ replicas: [2, 3] });
     expect(json('rehearse reassign plan.json').partitions[0].isBelowMinIsr).toBe(true);
     lab('broker stop 1');
@@ -64,21 +65,21 @@ describe('a setting of one broker', () => {
     simulate('--profile 3.9-kraft');
     alter('--broker 2', 'message.max.bytes=10');
     expect(json('rehearse lose 1').risks).toEqual([
-      'As the leader of a-0, broker 2 refuses a write with acks=all: MESSAGE_TOO_LARGE',
+      'a-0 refused a write with acks=all when broker 2 was its leader: MESSAGE_TOO_LARGE',
     ]);
   });
 
   test('counts if a preferred election can make that broker the leader', () => {
     simulate('--profile 3.9-kraft', 'broker stop 1', 'broker start 1');
     alter('--broker 1', 'min.insync.replicas=3');
-    expect(json('rehearse restart 3').verdict).toBe('not safe');
+    expect(exitCodeOf('restart 3')).toBe(harm);
   });
 
   test("leaves it open whether a topic's line has the topic's own value", () => {
     simulate('--profile 3.9-zk --broker-config min.insync.replicas=2');
     alter('--broker 3', 'min.insync.replicas=1');
     copyWithAllFacts();
-    expect(lab('rehearse lose 1').stdout).toMatch(/^Verdict: unknown.*--entity-type topics/s);
+    expect(lab('rehearse lose 1').stdout).toContain('Assumed: min.insync.replicas');
   });
 });
 
@@ -87,14 +88,14 @@ describe('a forgotten throttle', () => {
     ['--broker 2', 'follower', '0:2'],
     ['--broker 1', 'leader', '*'],
     ['--broker-defaults', 'follower', '*'],
-  ])('of %s as a %s makes a restart unsafe', (brokers, side, replicas) => {
+  ])('of %s as a %s is a problem for a restart', (brokers, side, replicas) => {
     simulate('--profile 3.9-kraft');
     alter(brokers, `${side}.replication.throttled.rate=50`);
-    expect(json('rehearse restart').verdict).toBe('safe');
+    expect(exitCodeOf('restart')).toBe(noHarm);
     alter('--topic a', `${side}.replication.throttled.replicas=${replicas}`);
     copyWithAllFacts();
     expect(json('rehearse restart').risks).toEqual([expect.stringContaining('throttle of 50 bytes per second')]);
-    expect(json('rehearse lose 1').verdict).toBe('safe');
+    expect(exitCodeOf('lose 1')).toBe(noHarmOnImport);
   });
 
   test('slows a plan that sets no throttle', () => {
@@ -102,59 +103,31 @@ describe('a forgotten throttle', () => {
     alter('--broker 4', 'follower.replication.throttled.rate=50');
     alter('--topic a', 'follower.replication.throttled.replicas=*');
     savePlan({ replicas: [1, 2, 4] });
-    expect(json('rehearse reassign plan.json').verdict).toBe('not safe');
-    expect(json('rehearse reassign plan.json --throttle 1000000').verdict).toBe('safe');
+    expect(exitCodeOf('reassign plan.json')).toBe(harm);
+    expect(exitCodeOf('reassign plan.json --throttle 1000000')).toBe(noHarm);
   });
 
-  test("is unknown without the brokers' settings", () => {
+  test("is missing without the brokers' settings", () => {
     copyOf(topic('Leader: 4 Replicas: 4,5 Isr: 4,5', 'leader.replication.throttled.replicas=*'));
-    expect(unknownFacts('restart')).toContain('throttles');
+    expect(json('status').copy.facts.throttles).toBe('missing');
   });
 });
 
-describe('a lagging voter', () => {
-  const withVoter3 = (fetchedAgoMs, caughtUpAgoMs) => () =>
-    [
-      'NodeId LogEndOffset Lag LastFetchTimestamp LastCaughtUpTimestamp Status',
-      '1 900 0 0 ms ago 0 ms ago Leader',
-      '2 900 0 400 ms ago 900 ms ago Follower',
-      `3 894 6 ${fetchedAgoMs} ms ago ${caughtUpAgoMs} ms ago Follower`,
-    ].join('\n');
-
+describe('the quorum of a copy', () => {
   test.each([
-    [10, 3_600_000],
-    [3000, 3000],
-    [60_000, 60_000],
-  ])('that fetched %i ms ago and was caught up %i ms ago does not count as healthy', (...times) => {
-    simulate('--combined');
-    copyWithAllFacts(withVoter3(...times));
-    expect([unknownFacts('lose 1'), unknownFacts('restart')]).toEqual([['quorumLag'], ['quorumLag']]);
-    // Broker 3 may be cut off from the controller, and writes with acks=all may already wait for it.
-    expect(unknownFacts('lose 3')).toEqual(['quorumLag']);
-  });
-
-  test('does not matter if the other controllers are a majority', () => {
-    simulate('--profile 4.3-kraft', 'clock advance 1s', 'controller kill 103', 'clock advance 3s');
-    copyWithAllFacts();
-    expect(json('status').copy.quorumLag).toEqual([103]);
-    expect(json('rehearse lose 1').verdict).toBe('safe');
-  });
-
-  test.each([
-    ['0', []],
-    ['3600000', ['quorum']],
-    ['-1', ['quorum']],
-  ])('shows in --status, with MaxFollowerLagTimeMs %s', (ms, unknowns) => {
+    ['0', 'read'],
+    ['3600000', 'assumed'],
+    ['-1', 'assumed'],
+  ])('from --status with MaxFollowerLagTimeMs %s is %s', (ms, state) => {
     simulate('--combined');
     copyWithAllFacts((text) => text.replace(/(?<=LagTimeMs: +)\d+/, ms), '--status');
-    expect(unknownFacts('lose 1')).toEqual(unknowns);
+    expect(json('status').copy.facts.quorum).toBe(state);
   });
 
-  test.each(['--combined', '--controllers 3'])('cannot be ruled out without the quorum, with %s', (options) => {
+  test.each(['--combined', '--controllers 3'])('is an assumption without its text, with %s', (options) => {
     simulate(options);
     copyWithAllFacts(() => '');
-    savePlan({ replicas: [3, 2, 1] });
-    for (const words of ['lose 1', 'restart', 'reassign plan.json']) expect(unknownFacts(words)).toEqual(['quorum']);
+    expect(lab('rehearse lose 1').stdout).toContain('Assumed: which controllers run');
   });
 });
 
@@ -164,31 +137,52 @@ describe('a simulated cluster', () => {
     ['--profile 3.9-zk', 'fault slow-follower 2', 'the fault slow-follower keeps broker 2 from fetching'],
     ['--profile 4.1-kraft', 'fault cut 2 clients', 'cannot reach broker 2: the link is cut'],
     ['--profile 2.8-zk', 'broker kill 2', 'Writes with acks=all already fail or wait in 1 partition: a-0'],
-  ])('with %s, no restart is safe after %s', (options, fault, reason) => {
+  ])('with %s, a restart does harm after %s', (options, fault, reason) => {
     simulate(options, fault);
     const { stdout, exitCode } = lab('rehearse restart');
-    expect(stdout).toMatch(/^Verdict: not safe\n/);
+    expect(stdout).toMatch(/^In the simulation, /);
     expect(stdout).toContain(reason);
-    expect([exitCode, lab('rehearse restart --no-require-safe').exitCode]).toEqual([1, 0]);
+    expect(exitCode).toBe(harm);
   });
 });
 
 describe('a copy with all facts', () => {
-  test.each(['--profile 3.9-kraft', '--combined'])('is safe with %s', (options) => {
+  test.each(['--profile 3.9-kraft', '--combined'])('never gives the exit code 0, with %s', (options) => {
     simulate(options);
+    savePlan({ replicas: [3, 2, 1] });
+    const rehearsals = ['restart --safe-order', 'lose 2', 'reassign plan.json', 'lose 2 --format json'];
+    for (const words of rehearsals) expect(exitCodeOf(words), words).toBe(noHarm);
     copyWithAllFacts();
-    expect(lab('rehearse restart --safe-order')).toMatchObject({
-      stdout: expect.stringMatching(/^A safe order: .*\nVerdict: safe\n/),
-      exitCode: 0,
-    });
-    expect(json('rehearse lose 2').verdict).toBe('safe');
+    for (const words of rehearsals) expect(exitCodeOf(words), words).toBe(noHarmOnImport);
     expect(json('status').copy.facts.release).toBe('read');
+  });
+
+  test('says when it was imported, and whether commands have changed it', () => {
+    simulate('--profile 3.9-kraft');
+    copyWithAllFacts();
+    expect(lab('rehearse lose 2').stdout).toMatch(/imported less than an hour ago, and no command has changed it/);
+    const db = new Database(sandbox.file);
+    db.exec("UPDATE meta SET value = CAST(value - 3 * 86400000 AS INTEGER) WHERE name = 'importedAt'");
+    db.close();
+    lab('produce a one');
+    expect(lab('rehearse lose 2').stdout).toMatch(/imported 3 days ago, and commands have changed it/);
+  });
+
+  test('has a table of its tolerance, but meets no requirement', () => {
+    simulate('--profile 3.9-kraft');
+    copyWithAllFacts();
+    expect(json('tolerance a').verdict).toMatch(/^In the simulation: /);
+    expect(lab('tolerance a --require 0')).toEqual({
+      stdout: '',
+      stderr: expect.stringContaining('--require does not work on an imported cluster'),
+      exitCode: 1,
+    });
   });
 
   test('knows that a dead voter must start first', () => {
     simulate('--combined', 'broker stop 3');
     copyWithAllFacts();
-    expect(json('rehearse restart')).toMatchObject({ verdict: 'not safe', startFirst: [3] });
+    expect(json('rehearse restart')).toMatchObject({ startFirst: [3] });
   });
 
   test("keeps the min.insync.replicas of a topic's line if the brokers' lines were deleted", () => {
@@ -200,7 +194,7 @@ describe('a copy with all facts', () => {
     ];
     const text = commands.map((command) => sandbox.run(`${command} ${server} --describe`).stdout).join('');
     copyOf(text.replaceAll(/^ {2}min\.insync.*\n/gm, ''));
-    expect(json('rehearse lose 2')).toMatchObject({ verdict: 'not safe', belowMinIsr: 1 });
+    expect(json('rehearse lose 2')).toMatchObject({ belowMinIsr: 1 });
   });
 
   test('gives a topic without its first line a new id, also with the seed of the original', () => {
@@ -210,45 +204,46 @@ describe('a copy with all facts', () => {
     expect(json('status').copy.facts.topics).toBe('missing');
   });
 
-  test.each([
-    ['0.1.0', "DELETE FROM meta WHERE name = 'knowledge'"],
-    ['2.0.0', "UPDATE meta SET value = json_remove(value, '$.format') WHERE name = 'knowledge'"],
-  ])('is not safe if %s made it', (_, likeThatRelease) => {
+  test('is still an imported cluster if its file has no facts, as with 0.1.0', () => {
     simulate('--profile 3.9-kraft');
     copyWithAllFacts();
-    expect(json('rehearse restart').verdict).toBe('safe');
     const db = new Database(sandbox.file);
-    db.exec(likeThatRelease);
+    db.exec("DELETE FROM meta WHERE name IN ('knowledge', 'importedAt')");
     db.close();
-    expect(json('rehearse restart')).toMatchObject({ verdict: 'unknown', unknowns: [{ fact: 'earlierRelease' }] });
+    expect(lab('rehearse restart')).toMatchObject({
+      stdout: expect.stringMatching(/imported by an earlier release.*\nAssumed: min.insync.replicas/),
+      exitCode: noHarmOnImport,
+    });
   });
 });
 
+test('a rehearsal names the cluster of a parent folder', () => {
+  const { stdout } = sandbox.shell(
+    'kafka-lab init --quiet; kafka-lab rehearse lose 1; mkdir b; cd b; kafka-lab rehearse lose 1',
+    { KAFKA_LAB_HOME: '' },
+  );
+  expect(stdout.match(/ran on .*/g)).toEqual([`ran on the cluster in ${join(sandbox.folder, '.kafka-lab')}`]);
+});
+
 describe('a lab in the folder of a copy', () => {
-  test('gets no "safe", and meets no requirement', () => {
+  test('lets no old guard go on', () => {
     copyOf(healthy);
     lab('lab start 1');
     sandbox.run(`kafka-topics ${server} --create --topic a --replica-assignment 1:2:3`);
     savePlan({ replicas: [3, 2, 1] });
-    const refusal = { stdout: expect.stringContaining('kafka-lab lab quit'), exitCode: 1 };
-    for (const words of [
-      'rehearse lose 1',
-      'rehearse restart',
-      'rehearse reassign plan.json',
-      'tolerance a --require 0',
-    ])
-      expect(lab(words), words).toMatchObject(refusal);
+    const stdout = expect.stringContaining('kafka-lab lab quit');
+    for (const words of ['lose 1', 'restart', 'reassign plan.json'])
+      expect(lab(`rehearse ${words}`), words).toMatchObject({ stdout, exitCode: noHarmOnImport });
+    expect(lab('tolerance a --require 0')).toMatchObject({ stdout, exitCode: 1 });
   });
 
-  test('gets "safe" if the hidden cluster is no copy, or if the lab has made a copy of its own', () => {
+  test('is named, and gives 0 if the hidden cluster is no copy', () => {
     simulate('--profile 4.3-kraft');
     lab('lab start 1');
-    expect(json('rehearse restart').verdict).toBe('safe');
-    lab('lab quit');
-    copyOf(healthy);
-    lab('lab start 32');
-    copyWithAllFacts();
-    expect(json('rehearse lose 1').verdict).toBe('safe');
+    expect(lab('rehearse restart')).toMatchObject({
+      stdout: expect.stringContaining('ran on the cluster of lab'),
+      exitCode: noHarm,
+    });
   });
 });
 
@@ -274,11 +269,7 @@ describe('a copy of kafka-topics --describe alone', () => {
         racks: 'missing',
       });
     }
-    expect(unknownFacts('lose 4 5')).toEqual(['topics', 'brokers', 'settings', 'minIsr', 'quorum', 'controllerRoles']);
-    expect(lab('rehearse lose 4 5')).toMatchObject({
-      stdout: expect.stringContaining('  kafka-configs --describe --all --entity-type brokers\n'),
-      exitCode: 1,
-    });
+    expect(lab('rehearse lose 4').stdout).toMatch(/no command has changed it.*\nAssumed: min.insync.replicas, .* more/);
   });
 
   test('lists the release among the assumptions, unless the user has chosen it', () => {
@@ -300,8 +291,9 @@ describe('a copy of kafka-topics --describe alone', () => {
   });
 
   test('says that the text is filtered', () => {
-    copyOf('Topic: a Partition: 0 Leader: 4 Replicas: 4,5,6 Isr: 4,5');
-    expect(lab('rehearse restart --safe-order').stdout).toContain('Verdict: unknown\n- The source is filtered');
+    expect(copyOf('Topic: a Partition: 0 Leader: 4 Replicas: 4,5,6 Isr: 4,5').stderr).toContain(
+      'The source is filtered',
+    );
   });
 
   test('names an unfinished reassignment', () => {
@@ -331,17 +323,23 @@ describe('a copy of kafka-topics --describe alone', () => {
     expect(lab('explain a-0 --all').stdout).toContain('Last in the ISR: broker 4.');
   });
 
-  test('judges plans', () => {
+  test('reports the harm of plans', () => {
     copyOf(healthy);
     savePlan({ replicas: [5] });
     expect(lab('rehearse reassign plan.json').stdout).toMatch(
-      /^Verdict: not safe.*fewer replicas than before: 3 -> 1/s,
+      /^In the simulation, the plan left a-0 less protected.*fewer replicas than before: 3 -> 1/s,
     );
     savePlan({ replicas: [7, 5, 6] });
     expect(lab('rehearse reassign plan.json').stderr).toMatch(/without replicas.*kafka-lab broker add/);
+    lab('broker stop 6');
+    savePlan({ replicas: [6, 5, 4] });
+    expect(lab('rehearse reassign plan.json').stderr).toMatch(/Unknown broker id 6\n$/);
+    lab('broker start 6');
     savePlan({ replicas: [5, 6, 4], log_dirs: ['any', '/data/typo', 'any'] });
     expect(lab('rehearse reassign plan.json')).toMatchObject({
-      stdout: expect.stringContaining('not checked)\n- The reassignment starts. Only the log directory is wrong'),
+      stdout: expect.stringContaining(
+        'there is a problem.\n- The reassignment starts. Only the log directory is wrong',
+      ),
       exitCode: 1,
     });
   });
