@@ -435,7 +435,7 @@ describe('the folders of src', () => {
   });
 
   test('host/shell cannot look up the current host: it reaches files only through its ShellSystem', () => {
-    const ofCommand = 'currentCommand|changedState|runWithState|unseededRandom';
+    const ofCommand = 'currentCommand|changedInvocation|runWithInvocation|unseededRandom';
     const harmless = new RegExp(`^(?:type \\w+|${ofCommand}|maxInputBytes|readPackageFile|DiskFullError)$`);
     const withoutFiles = ['host/shell', 'host/interfaces', 'host/terminal/output', 'host/terminal/streams'];
     const hasNoFiles = (target: string) =>
@@ -457,6 +457,23 @@ describe('the folders of src', () => {
     const mayAsk = ['storage', 'features/common/activity', 'features/course'];
     const asking = files.filter(({ path, code }) => !isIn(path, mayAsk) && asksForKind.test(code));
     expect(asking.map(({ path }) => path)).toEqual([]);
+  });
+
+  test('features, storage and cli get the invocation as an argument', () => {
+    const isGivenIt = ({ path }: TextFile) => isIn(path, ['features', 'storage', 'cli']);
+    expect(offenders(isGivenIt, /\b(?:currentCommand|innerCommand)\(/)).toEqual([]);
+    // ARCHITECTURE.md names these exceptions.
+    const mayAskHost = [
+      'storage/locations',
+      'storage/sessions/clientPlace',
+      'features/common/activity',
+      'features/common/command/hints',
+      'features/course/labs/catalog/course',
+      'features/course/learn/workElsewhere',
+      'features/waysIn/shell',
+    ];
+    const asksHost = /\b(?:ambientVariable|isInnerCommand|isMoveOfDrill|exportAtPrompt)\(/;
+    expect(offenders((file) => isGivenIt(file) && !isIn(file.path, mayAskHost), asksHost)).toEqual([]);
   });
 
   test('only sim emits records', () => {

@@ -186,7 +186,7 @@ const nextSteps: readonly Phrase[] = [
 function addMainHelp(program: Command, context: CliContext): void {
   if (!context.argv.includes('--all')) {
     program.helpInformation = () =>
-      shortHelpLines(userTranslator(context), manualPath(context.packageFolder)).join('\n');
+      shortHelpLines(userTranslator(context), manualPath(context.invocation, context.packageFolder)).join('\n');
     return;
   }
   program
@@ -309,7 +309,7 @@ export async function cli(context: CliContext): Promise<number> {
       typed = { names: namesOf(command), list: command.registeredArguments[0]?.variadic ? command.args : [] };
       const refusal = activity.refusalOf?.(namesOf(command));
       if (refusal) throw new CliRefusal(refusal);
-      useLanguageForNotices(command.opts().lang);
+      useLanguageForNotices(context, command.opts().lang);
       if (showsHints(context.streams)) hintAtCourseElsewhere(context, namesOf(command));
       if (mayReport(context.streams)) report = reporterFor(context, typed.names[0] ?? '', command);
       return refuseIfClosedByExam(namesOf(command));

@@ -116,7 +116,7 @@ export function addInitCommand(program: Command, context: CliContext): void {
       ),
     )
     .action(async (options: InitOptions, command: Command) => {
-      const ofTest = testChoices();
+      const ofTest = testChoices(context.invocation);
       const init = () =>
         initCluster(context, {
           ...options,

@@ -17,7 +17,7 @@ const servers: ReadonlySet<string> = new Set(['serve', 'web']);
  * @param name the first word after `kafka-lab`
  */
 export function reporterFor(context: CliContext, name: string, command: Command): Reporter | undefined {
-  const isForProgram = (command.opts().format ?? 'text') !== 'text' && reportSetting() !== 'always';
+  const isForProgram = (command.opts().format ?? 'text') !== 'text' && reportSetting(context.invocation) !== 'always';
   if (unreported.has(name) || isForProgram) return undefined;
   const reported = {
     streams: context.streams,

@@ -1,19 +1,12 @@
 import { type CommandResult, ResultNotes, resultFileVariable } from '../base/text/commandResult';
-import { ColourCodes } from '../base/text/visible';
 import { printNoticeForNodes } from '../features/advice/explain/hints/notices';
 import { activityIn, currentActivity } from '../features/common/activity/current';
-import {
-  flushBeforeWait,
-  hasColour,
-  pause,
-  terminalColumns,
-  wholeInput,
-} from '../features/common/command/commandStreams';
+import { commandStreams } from '../features/common/command/commandStreams';
 import type { CliContext, CommandStreams } from '../features/common/command/context';
 import { reportOldFile } from '../features/common/command/hints/oldFileHint';
 import { requireInstalledTool } from '../features/common/command/installedTool';
 import { terminalTranslator } from '../features/common/command/language';
-import { ownRows, printOwnMessage } from '../features/common/command/printing/ownText';
+import { printOwnMessage } from '../features/common/command/printing/ownText';
 import { reportFailure, reportLostOutput } from '../features/common/command/reportFailure';
 import { runInTurn } from '../features/common/command/scripts/inTurn';
 import { pauseWithNotice } from '../features/common/command/scripts/realWaits';
@@ -22,16 +15,17 @@ import { stepRunOf } from '../features/common/command/toolRuns/labRun';
 import type { DockerContext } from '../features/operations/docker/call';
 import { followPendingServers, hasPendingServers } from '../features/operations/servers/pendingServers';
 import { waitForServedPorts } from '../features/waysIn/serve/servedPorts';
-import { currentHost, fileSystem } from '../host/host';
-import type { CommandState } from '../host/interfaces/processes';
+import { fileSystem } from '../host/host';
+import type { Invocation } from '../host/interfaces/processes';
 import type { ToolCall, ToolResult } from '../host/interfaces/shell';
 import type { Pager } from '../host/interfaces/terminal';
 import {
   bashScriptAround,
   type CommandListener,
+  changedInvocation,
   currentCommand,
-  innerCommandState,
-  runWithState,
+  innerInvocation,
+  runWithInvocation,
   withListener,
 } from '../host/process/commandState';
 import { clusterKindCommand, dockerNames } from '../host/process/dockerNames';
@@ -42,108 +36,27 @@ import { toolNames } from '../kafka/tools/registry';
 import { addStepRun } from '../storage/files/stepRuns';
 import { clusterHome, currentPaths, foregroundFolderOf } from '../storage/locations/clusterPaths';
 import { CommandRecorder } from '../storage/sessions/commandRecorder';
-import {
-  closeSessions,
-  currentRecorder,
-  openSession,
-  openSessions,
-  withRecorder,
-  withSession,
-} from '../storage/sessions/openSessions';
+import { closeSessions, openSessions, recorderOf, withRecorder } from '../storage/sessions/openSessions';
+import type { WaitState } from '../storage/sessions/waits';
+import { newCliContext } from './cliContext';
 import { resultInTest, testInBash } from './inTest';
 import { runCli } from './runCli';
 import { runTool } from './runTool';
 import { runToolInTest } from './runToolInTest';
 import { runToolWithHint } from './runToolWithHint';
 
-// The numbers in `isTerminal` and `output.write` are file descriptors: 0 is stdin, 1 is stdout and 2 is stderr.
-
 /** A context for code that is no command, such as a service of the page. Nobody reads its result. */
 export function serviceContext(streams: Streams, commandWords: readonly string[]): Promise<CliContext> {
-  return cliContext([], { ...streams, notes: new ResultNotes(commandWords) }, commandWords);
+  return cliContext([], commandStreams(streams, currentCommand(), new ResultNotes(commandWords)), commandWords);
 }
 
-/**
- * The context for a command of kafka-lab.
- * @param commandWords the whole command line as typed
- */
-async function cliContext(
+function cliContext(
   argv: readonly string[],
   streams: CommandStreams,
-  commandWords: readonly string[],
+  words: readonly string[],
   pager?: Pager,
 ): Promise<CliContext> {
-  const { output, isTerminal } = streams;
-  const { userFolder } = await import('../storage/locations/userFolder');
-  const { readCall } = await import('../cli/readCall');
-  // The random text marks kafka-lab's own colour codes, so that they differ from colour codes in a user's data.
-  const codes = new ColourCodes(String(Math.random()).slice(2));
-  const columns = terminalColumns(streams);
-  const print = (lines: string) => {
-    if (pager) return pager.add(`${lines}\n`);
-    // Throws BrokenPipeError if the program that reads standard output has closed the pipe.
-    output.requireReader();
-    output.write(1, `${lines}\n`);
-  };
-  return {
-    argv,
-    get path() {
-      return currentPaths.path;
-    },
-    get ownPath() {
-      return currentPaths.ownPath;
-    },
-    open: () => openSession(currentPaths.path, output, commandWords),
-    runCall: async (call) => {
-      output.flush();
-      closeSessions();
-      if (currentCommand().ownsProcess) await currentHost().processes.handleSignals();
-      return answerCall(call);
-    },
-    runAttached: async (name, words) => streams.notes.adopt(await runCommand(name, words, streams)),
-    reportProblem: (problem) => streams.notes.report(problem),
-    runAsProgram,
-    readCall,
-    streams,
-    runCaptured: (name, words) => {
-      const { folder, environment, ownsProcess } = currentCommand();
-      closeSessions();
-      const state = innerCommandState({ folder, environment, ownsProcess });
-      return runCaptured(state, { name, argv: words, input: new Uint8Array() });
-    },
-    nextKey: async (options) => {
-      flushBeforeWait(streams);
-      return currentHost().terminal.readKey(options);
-    },
-    withCluster: (path, action) => withSession(path, output, action),
-    flush: () => flushBeforeWait(streams),
-    reportProgress: (report) => streams.progress?.report(report),
-    pause: async (ms, isWoken) => ((await pause(streams, ms, isWoken)) === undefined ? 'slept' : 'interrupted'),
-    readInput: () => wholeInput(streams),
-    userFolder: userFolder(),
-    wallClock: Date.now,
-    out: (line) => {
-      for (const row of ownRows(line, columns)) print(codes.forTerminal(row));
-    },
-    print,
-    err: (line) => printOwnMessage(streams, line),
-    get isInteractive() {
-      return isTerminal(0) && isTerminal(1);
-    },
-    get colour() {
-      return hasColour(streams, 1) ? codes : undefined;
-    },
-    get errorColour() {
-      return hasColour(streams, 2) ? codes : undefined;
-    },
-    columns,
-    get home() {
-      return clusterHome();
-    },
-    language: streams.language,
-    replacedSentences: streams.replacedSentences,
-    packageFolder: currentHost().packageFolder,
-  };
+  return newCliContext({ runCommand, runAsProgram, runCaptured, answerCall }, argv, streams, words, pager);
 }
 
 async function dockerContext(
@@ -158,7 +71,7 @@ async function dockerContext(
 
 /** Only a terminal and a test get hints, so a script need not load their code unless it asks for the report. */
 function toolRunnerFor(streams: CommandStreams): typeof runToolWithHint {
-  const { environment } = currentCommand();
+  const { environment } = streams.invocation;
   if (streams.notes.test) return runToolInTest;
   return streams.isTerminal(2) || environment.KAFKA_LAB_REPORT ? runToolWithHint : runTool;
 }
@@ -174,15 +87,16 @@ export function answerCall(call: ToolCall): Promise<ToolResult> {
   const { environment: inherited, ownsProcess } = currentCommand();
   const { folder, home, from, inScript } = call;
   const environment = { ...(inScript?.environment ?? inherited), KAFKA_LAB_HOME: home, KAFKA_LAB_FROM: from };
-  const state = innerCommandState({ folder, environment, ownsProcess });
-  state.givesUpAfterMs = call.givesUpAfterMs;
-  if (inScript) Object.assign(state, { sleep: inScript.sleep, script: inScript.script, timeLimit: inScript.timeLimit });
-  return runCaptured(state, call, maxCallOutput);
+  const invocation = changedInvocation(innerInvocation({ folder, environment, ownsProcess }), {
+    givesUpAfterMs: call.givesUpAfterMs,
+    ...(inScript && { sleep: inScript.sleep, script: inScript.script, timeLimit: inScript.timeLimit }),
+  });
+  return runCaptured(invocation, call, maxCallOutput);
 }
 
-/** Runs a command with its own state, and collects its output. After `maxLength` characters, its pipe breaks. */
+/** Runs a command with its own invocation, and collects its output. After `maxLength` characters, its pipe breaks. */
 export async function runCaptured(
-  state: CommandState,
+  invocation: Invocation,
   call: Omit<ToolCall, 'folder' | 'home' | 'from'>,
   maxLength = Number.POSITIVE_INFINITY,
 ): Promise<ToolResult> {
@@ -195,44 +109,52 @@ export async function runCaptured(
     texts.push({ stream, text });
   };
   const streams = inScript?.streams ?? capturingStreams(input, collect);
-  const result = await runWithState(state, () => runCommand(name, argv, { ...streams, language, shownColumns }));
+  const result = await runWithInvocation(invocation, () =>
+    runCommand(name, argv, { ...streams, language, shownColumns }),
+  );
   streams.output.flush();
-  if (result.exception) call.noteFailure?.(result.exception);
   return { ...result, texts };
 }
 
 /** Runs kafka-lab, a tool of Kafka or the simulated `docker`. Prints unexpected errors. */
 export async function runCommand(name: string, argv: readonly string[], streams: Streams): Promise<CommandResult> {
   const notes = new ResultNotes([name, ...argv]);
-  return notes.resultWith(await runWithNotes(name, argv, { ...streams, notes }));
+  return notes.resultWith(await runWithNotes(name, argv, commandStreams(streams, currentCommand(), notes)));
 }
 
 /** Like `runCommand`, but it also finishes the output. If a part of it is lost, the command fails. */
 export async function runAsProgram(name: string, argv: readonly string[], given: Streams): Promise<CommandResult> {
   const words = [name, ...argv];
-  const { test, environment } = currentCommand();
+  const invocation = currentCommand();
+  const { test, environment } = invocation;
   const notes = new ResultNotes(
     words,
     test ?? (environment[resultFileVariable] ? testInBash(words, environment) : undefined),
   );
-  const streams = { ...given, notes };
-  const run = async () => {
+  const run = async (streams: CommandStreams) => {
     const ownCode = await runWithNotes(name, argv, streams);
     const writeError = streams.output.finish();
     const exitCode = writeError === undefined ? ownCode : reportLostOutput(streams, writeError, ownCode);
-    return notes.test ? resultInTest(notes, exitCode, streams.output) : notes.resultWith(exitCode);
+    return notes.test ? resultInTest(notes, exitCode, streams) : notes.resultWith(exitCode);
   };
-  const script = bashScriptAround();
-  return script ? runInTurn(script, argv, streams, run) : run();
+  const streams = commandStreams(given, invocation, notes);
+  const script = bashScriptAround(invocation);
+  return script ? runInTurn(script, argv, streams, run) : run(streams);
 }
 
 /** Returns the exit code. The rest of the result is in the notes of the streams. */
 async function runWithNotes(name: string, argv: readonly string[], streams: CommandStreams): Promise<number> {
-  const { timeLimit, environment } = currentCommand();
+  const { timeLimit, environment } = streams.invocation;
+  const run = (own: CommandStreams) => runListening(name, argv, own);
+  return timeLimit || environment.KAFKA_LAB_TIMEOUTS ? runInTimeLimit(argv, streams, run) : run(streams);
+}
+
+/** Runs a command that hears what the code for files has to tell it. */
+async function runListening(name: string, argv: readonly string[], streams: CommandStreams): Promise<number> {
   let keptFile: string | undefined;
   const listener: CommandListener = {
     warn: (message) => printOwnMessage(streams, terminalTranslator(streams)(message)),
-    noteReadFile: (path, bytes) => currentRecorder()?.noteFile(path, bytes),
+    noteReadFile: (path, bytes) => recorderOf(streams.invocation)?.noteFile(path, bytes),
     noteUnreadFile: (path) => {
       streams.notes.unreadFile = path;
     },
@@ -240,28 +162,25 @@ async function runWithNotes(name: string, argv: readonly string[], streams: Comm
       keptFile = path;
     },
   };
-  const run = async () => {
-    const exitCode = await withListener(listener, () => runNamedCommand(name, argv, streams));
-    if (keptFile !== undefined) reportOldFile(streams, keptFile);
-    return exitCode;
-  };
-  return timeLimit || environment.KAFKA_LAB_TIMEOUTS ? runInTimeLimit(argv, streams, run) : run();
+  const exitCode = await withListener(listener, () => runNamedCommand(name, argv, streams));
+  if (keptFile !== undefined) reportOldFile(streams, keptFile);
+  return exitCode;
 }
 
-async function runNamedCommand(name: string, argv: readonly string[], streams: CommandStreams): Promise<number> {
+async function runNamedCommand(name: string, argv: readonly string[], given: CommandStreams): Promise<number> {
   const isTool = toolNames.includes(name);
   const words = [isTool ? name : 'kafka-lab', ...argv];
   // Most commands never wait, and start faster without this code.
-  let pauseForWait: CommandState['pauseForWait'];
-  // A prompt runs many commands with one state.
-  Object.assign(currentCommand(), {
-    chosenLanguage: undefined,
+  let pauseForWait: WaitState['pause'];
+  const waitState: WaitState = {
     isSignalled: false,
-    pauseForWait: (ms: number, isWoken: () => boolean) => {
+    pause: (ms, isWoken) => {
       pauseForWait ??= pauseWithNotice(streams, isTool);
       return pauseForWait(ms, isWoken);
     },
-  });
+  };
+  let streams: CommandStreams = { ...given, waitState };
+  const { invocation } = streams;
   try {
     if (!isTool && (name === clusterKindCommand || dockerNames.includes(name))) {
       const { runDockerProgram } = await import('../features/operations/docker/programs');
@@ -269,7 +188,7 @@ async function runNamedCommand(name: string, argv: readonly string[], streams: C
     }
     if (!isTool && argv[0] === scriptClockCommand) {
       const { runClockProgram } = await import('../features/operations/clock/scriptClock');
-      return await runClockProgram(argv.slice(1), streams, (own) => runNamedCommand(name, own, streams));
+      return await runClockProgram(argv.slice(1), streams, (own, ownStreams) => runNamedCommand(name, own, ownStreams));
     }
     if (!isTool && argv[0] === serverProcessCommand) {
       requireInstalledTool('serve');
@@ -283,10 +202,11 @@ async function runNamedCommand(name: string, argv: readonly string[], streams: C
       if (exitCode !== undefined) return exitCode;
     }
     const recorder = new CommandRecorder(words, {
-      from: currentCommand().environment.KAFKA_LAB_FROM,
+      from: invocation.environment.KAFKA_LAB_FROM,
+      deadline: invocation.timeLimit?.deadline,
       isTerminal: () => isTool && streams.isTerminal(0) && streams.isTerminal(1),
     });
-    const exitCode = await withRecorder(recorder, () =>
+    const exitCode = await withRecorder(invocation, recorder, () =>
       isTool
         ? toolRunnerFor(streams)(name, argv, recorder.listeningTo(streams), (own) => cliContext(argv, own, words))
         : runCli(argv, streams, (pager) => cliContext(argv, streams, words, pager)),
@@ -297,18 +217,19 @@ async function runNamedCommand(name: string, argv: readonly string[], streams: C
   } catch (error) {
     return reportFailure(error, streams, terminalTranslator(streams));
   } finally {
-    const hasUsedCluster = openSessions().length > 0;
-    closeSessions();
-    if (hasUsedCluster) await letServersFollow(() => cliContext(argv, streams, words)).catch(() => undefined);
-    if (!isTool && mayChangeClockMode.test(argv[0] ?? '')) bashScriptAround()?.forgetClockMode();
+    const hasUsedCluster = openSessions(invocation).length > 0;
+    closeSessions(invocation);
+    if (hasUsedCluster)
+      await letServersFollow(invocation, () => cliContext(argv, streams, words)).catch(() => undefined);
+    if (!isTool && mayChangeClockMode.test(argv[0] ?? '')) bashScriptAround(invocation)?.forgetClockMode();
   }
 }
 
 /** The next line of a script may look at a server's port, process or log file. */
-async function letServersFollow(openContext: () => Promise<CliContext>): Promise<void> {
+async function letServersFollow(invocation: Invocation, openContext: () => Promise<CliContext>): Promise<void> {
   const { path } = currentPaths;
   if (!fileSystem().exists(foregroundFolderOf(path))) return;
-  waitForServedPorts(path);
+  waitForServedPorts(invocation, path);
   if (hasPendingServers(path)) followPendingServers(await openContext());
 }
 

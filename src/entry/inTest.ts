@@ -12,7 +12,7 @@ import type { Environment } from '../host/interfaces/processes';
 import { clusterKindCommand } from '../host/process/dockerNames';
 import { scriptClockCommand } from '../host/process/scriptClock';
 import { serverProcessCommand } from '../host/process/serverProcess';
-import type { Output } from '../host/terminal/output';
+import type { RunningCommand } from '../host/terminal/streams';
 
 /** What a test in a real bash asks of this command. The test is another process, so it gets the result in a file. */
 export function testInBash(words: readonly string[], environment: Environment): TestRequest | undefined {
@@ -34,8 +34,8 @@ function isPartOfShell([name, first = '']: readonly string[]): boolean {
 }
 
 /** Adds what only a test asks for to the result of its command, and passes the result on. */
-export function resultInTest(notes: ResultNotes, exitCode: number, output: Output): CommandResult {
-  const clusterProblem = notes.needsHint ? currentClusterProblem(output) : undefined;
+export function resultInTest(notes: ResultNotes, exitCode: number, command: RunningCommand): CommandResult {
+  const clusterProblem = notes.needsHint ? currentClusterProblem(command) : undefined;
   const result = { ...notes.resultWith(exitCode), clusterProblem };
   notes.test?.passOn?.(result);
   return result;

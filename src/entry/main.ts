@@ -1,6 +1,9 @@
 import { basename, dirname } from 'node:path';
+import { ResultNotes } from '../base/text/commandResult';
 import type { Message } from '../base/text/phrase';
 import { ownOptionHelp } from '../cli/readCall';
+import { commandStreams } from '../features/common/command/commandStreams';
+import type { CommandStreams } from '../features/common/command/context';
 import { terminalTranslator } from '../features/common/command/language';
 import { withGitBashPathsRestored } from '../features/common/commandsOnPath/gitBashPaths';
 import { whyCallIsMistaken } from '../features/common/commandsOnPath/mistakenCall';
@@ -10,7 +13,7 @@ import { useHost } from '../host/host';
 import { nodeHost } from '../host/node/nodeHost';
 import { programSupport } from '../host/node/shell/programSupport';
 import { processStreams } from '../host/node/terminal/processStreams';
-import type { Streams } from '../host/terminal/streams';
+import { currentCommand } from '../host/process/commandState';
 import { toolOptionHelp } from '../kafka/tools/readToolCall';
 import { homeOfParentFolder } from '../storage/locations/clusterPaths';
 import { clusterHomeOfTool } from '../storage/locations/kafkaHome';
@@ -19,21 +22,23 @@ import { answerCall, runAsProgram, runCaptured } from './commands';
 /** The entry point. The name of the started file selects the tool. That file is a launcher or a link to one. */
 export function main(): void {
   useHost(nodeHost(dirname(__dirname)));
+  const invocation = currentCommand();
   const name = basename(process.argv[1] ?? '').replace(/\.(?:c?js|sh|bat)$/, '');
   const clusterHome = process.env.KAFKA_LAB_HOME ? undefined : clusterHomeOfTool(process.argv[1] ?? '');
   if (clusterHome !== undefined) process.env.KAFKA_LAB_HOME = clusterHome;
   const typed = process.argv.slice(2);
-  const words = process.env.MSYSTEM ? withGitBashPathsRestored(typed) : typed;
+  const words = process.env.MSYSTEM ? withGitBashPathsRestored(invocation, typed) : typed;
   const helpOf = (option: string) => toolOptionHelp(name, option) ?? ownOptionHelp(words, option);
-  const argv = process.platform === 'win32' ? withCommasRestored(words, helpOf) : words;
+  const argv = process.platform === 'win32' ? withCommasRestored(invocation, words, helpOf) : words;
   const language = process.env.KAFKA_LAB_TEST_LANGUAGE;
-  const streams = language ? { ...processStreams, language } : processStreams;
+  const given = language ? { ...processStreams, language } : processStreams;
+  const streams = commandStreams(given, invocation, new ResultNotes([name, ...argv]));
   const parentHome = name === 'kafka-lab' ? undefined : homeOfParentFolder();
   const mistake = parentHome && whyCallIsMistaken(name, process.argv[1] ?? '', parentHome, streams);
-  (mistake ? refuse(mistake, streams) : runAsProgram(name, argv, streams)).then(({ exitCode }) => endProcess(exitCode));
+  (mistake ? refuse(mistake, streams) : runAsProgram(name, argv, given)).then(({ exitCode }) => endProcess(exitCode));
 }
 
-async function refuse(message: Message, streams: Streams): Promise<{ readonly exitCode: number }> {
+async function refuse(message: Message, streams: CommandStreams): Promise<{ readonly exitCode: number }> {
   streams.output.printMessage(terminalTranslator(streams)(message));
   streams.output.finish();
   return { exitCode: 1 };

@@ -7,7 +7,6 @@ import { reportFailure } from '../features/common/command/reportFailure';
 import { mayConfuseWithRealKafka, warnOfRealTool } from '../features/common/commandsOnPath/realToolHints';
 import { currentHost } from '../host/host';
 import type { Pager } from '../host/interfaces/terminal';
-import { currentCommand } from '../host/process/commandState';
 import { clusterHome, currentPaths } from '../storage/locations/clusterPaths';
 import { pathExists } from '../storage/store/clusterFile';
 
@@ -36,7 +35,7 @@ export async function runCli(
   } catch (error) {
     return reportFailure(error, streams, userTranslator(context));
   } finally {
-    currentCommand().chosenLanguage = context.chosenLanguage;
+    streams.notices.language = context.chosenLanguage;
     pager?.end((text) => streams.output.write(1, text));
     // The warning comes last, so that a long text does not push it off the screen.
     if (mayConfuseWithRealKafka(streams)) warnOfRealTool(context);
@@ -45,7 +44,7 @@ export async function runCli(
 
 /** Reads the language first, because progress also appears during a replay, whose folder has no activity. */
 function progressTranslator(context: CliContext): Translator {
-  const command = currentCommand();
+  const { notices } = context.streams;
   const language = context.streams.isTerminal(2) ? userLanguage(context) : undefined;
-  return (phrase) => translatorFor(context.chosenLanguage ?? command.chosenLanguage ?? language)(phrase);
+  return (phrase) => translatorFor(context.chosenLanguage ?? notices.language ?? language)(phrase);
 }

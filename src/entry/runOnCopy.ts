@@ -4,16 +4,19 @@ import { LimitReached } from '../base/jvm/limit';
 import { ResultNotes } from '../base/text/commandResult';
 import type { TrialPlan } from '../features/advice/slips/trialPlan';
 import { allowsQuickTrial } from '../features/common/command/cluster/trialLimit';
+import { commandStreams, withChanges } from '../features/common/command/commandStreams';
+import type { CommandStreams } from '../features/common/command/context';
 import { TrialOver, TrialWatcher } from '../features/common/command/toolRuns/trialWatcher';
 import { ClusterFileError } from '../host/files/fileErrors';
 import { inScratchFolder } from '../host/files/scratchFolder';
-import { currentCommand, innerCommandState, runWithState } from '../host/process/commandState';
+import type { Invocation } from '../host/interfaces/processes';
+import { currentCommand, innerInvocation, runWithInvocation } from '../host/process/commandState';
 import { interruptedExitCode } from '../host/process/exitCodes';
 import { capturingStreams } from '../host/terminal/streams';
 import type { ClusterView } from '../sim/model/turn';
 import { saveCluster } from '../storage/files/savedClusters';
 import { clusterFileIn, currentPaths } from '../storage/locations/clusterPaths';
-import { closeSessions, withHeldFile, withSession } from '../storage/sessions/openSessions';
+import { closeSessions, shareHeldFile, withHeldFile, withSession } from '../storage/sessions/openSessions';
 import { type OpenContext, runTool } from './runTool';
 
 /** The cluster time after which a client gets Ctrl-C. By default, a producer has given up by then. */
@@ -36,8 +39,9 @@ export async function errorOnCopy(
       saveCluster(path, clusterFileIn(home));
       const place = { folder, environment: { ...environment, KAFKA_LAB_HOME: home }, ownsProcess: false };
       // With a held file, a consumer does not wait in real time for members that run only in the original.
-      return runWithState(innerCommandState(place), () =>
-        withHeldFile(currentPaths.path, () => errorOf(plan, undoesFirst, openContext).finally(closeSessions)),
+      const invocation = innerInvocation(place);
+      return runWithInvocation(invocation, () =>
+        withHeldFile(invocation, currentPaths.path, () => errorOf(invocation, plan, undoesFirst, openContext)),
       );
     });
   } catch (error) {
@@ -46,21 +50,30 @@ export async function errorOnCopy(
   }
 }
 
-async function errorOf(
-  { words: [name = '', ...argv], input, isClient }: TrialPlan,
+function errorOf(
+  invocation: Invocation,
+  plan: TrialPlan,
   undoesFirst: boolean,
   openContext: OpenContext,
 ): Promise<string | undefined> {
-  const streams = {
-    ...capturingStreams(toBytes(input), () => undefined),
-    hidesHints: true,
-    notes: new ResultNotes([name, ...argv]),
-  };
-  withSession(currentPaths.path, streams.output, (session) => {
+  const given = { ...capturingStreams(toBytes(plan.input), () => undefined), hidesHints: true };
+  const streams = commandStreams(given, invocation, new ResultNotes(plan.words));
+  const startMs = withSession(currentPaths.path, streams, (session) => {
     if (undoesFirst) session.undo(1);
-    const deadline = { atMs: session.currentTimeMs + maxClientMs, signal: interruptedExitCode };
-    if (isClient) currentCommand().timeLimit = { deadline };
+    return session.currentTimeMs;
   });
+  const deadline = { atMs: startMs + maxClientMs, signal: interruptedExitCode };
+  return withChanges(streams, { timeLimit: plan.isClient ? { deadline } : undefined }, (own) => {
+    shareHeldFile(invocation, own.invocation);
+    return errorOfTool(plan, own, openContext).finally(() => closeSessions(own.invocation));
+  });
+}
+
+async function errorOfTool(
+  { words: [name = '', ...argv], isClient }: TrialPlan,
+  streams: CommandStreams,
+  openContext: OpenContext,
+): Promise<string | undefined> {
   const watcher = new TrialWatcher([name, ...argv], streams, isClient);
   try {
     return watcher.errorAfter(await runTool(name, argv, streams, openContext, watcher));

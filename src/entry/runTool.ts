@@ -18,8 +18,7 @@ import { toolWaits } from '../features/common/command/toolRuns/toolWaits';
 import type { ToolWatcher } from '../features/common/command/toolRuns/toolWatcher';
 import { waitForStartingServers } from '../features/operations/servers/afterStart';
 import { currentHost, fileSystem } from '../host/host';
-import type { CommandState } from '../host/interfaces/processes';
-import { currentCommand } from '../host/process/commandState';
+import type { Invocation } from '../host/interfaces/processes';
 import { missingToolMessage, runClassHint, tools } from '../kafka/tools/registry';
 import type { ToolContext } from '../kafka/tools/tool';
 import { Addresses } from '../sim/model/addresses';
@@ -50,7 +49,7 @@ export async function runTool(
     exitCode = exitCodeOfStop(error);
     throw error;
   } finally {
-    if (exitCode !== undefined) problems.end(exitCode, openSessions().at(-1)?.view);
+    if (exitCode !== undefined) problems.end(exitCode, openSessions(streams.invocation).at(-1)?.view);
   }
 }
 
@@ -67,11 +66,11 @@ async function runOnCluster(
   const tool = await tools[name]?.();
   if (tool?.runsWithoutCluster?.(argv) && !pathExists(currentPaths.path)) return runBeforeInit(tool, argv, streams);
   const clusterPath = currentPaths.path;
-  const open = () => openSession(clusterPath, output, [name, ...argv]);
+  const open = () => openSession(clusterPath, streams, [name, ...argv]);
   const first = open();
   const session = lacksServer(first, argv) && (await waitForStartingServers(name, streams)) ? open() : first;
   watcher?.noteCluster(session);
-  const labOutput = isTerminal(2) && !isReplayed() ? LabOutput.unlessTurnedOff(streams) : undefined;
+  const labOutput = isTerminal(2) && !isReplayed(streams.invocation) ? LabOutput.unlessTurnedOff(streams) : undefined;
   const printLine = (stream: 1 | 2, line: string, end = '\n') => {
     session.finishSlice();
     const text = labOutput ? labOutput.textFor(stream, line) : line;
@@ -92,12 +91,12 @@ async function runOnCluster(
   // If the real release has no script for this tool, the hint shows the call with kafka-run-class.
   const hint = runClassHint(name, profile);
   if (hint !== undefined && isTerminal(1)) printHintLine(streams, translate(hint));
-  const pauseAfterHint = async (ms: number, isWoken?: () => boolean, sleep?: CommandState['sleep']) => {
+  const pauseAfterHint = async (ms: number, isWoken?: () => boolean, sleep?: Invocation['sleep']) => {
     if (ms > 0 && watcher?.mayHintBeforeWait) await watcher.beforeWait();
     return pause(streams, ms, isWoken, sleep);
   };
   const cluster = reachableCluster(session, [name, ...argv], (line) => printLine(2, line), problems.trace);
-  const giveUpIfLate = giveUpCheck(cluster.environment.clock);
+  const giveUpIfLate = giveUpCheck(streams.invocation, cluster.environment.clock);
   const context: ToolContext = {
     argv,
     profile,
@@ -169,8 +168,7 @@ function worksIn(name: string, profile: Profile): boolean {
 }
 
 /** The check after an error that a tool survives. See `givesUpAfterMs`. */
-function giveUpCheck(clock: ClientClock): () => void {
-  const { givesUpAfterMs } = currentCommand();
+function giveUpCheck({ givesUpAfterMs }: Invocation, clock: ClientClock): () => void {
   const giveUpMs = givesUpAfterMs && clock.ownMs + givesUpAfterMs;
   return () => {
     if (giveUpMs && clock.ownMs >= giveUpMs) throw new LimitReached('The tool keeps failing.');

@@ -3,7 +3,6 @@ import type { CommandStreams } from '../features/common/command/context';
 import { reportFailure } from '../features/common/command/reportFailure';
 import { ToolWatcher } from '../features/common/command/toolRuns/toolWatcher';
 import { toolReporter } from '../features/views/changes/reporter';
-import { currentCommand } from '../host/process/commandState';
 import { readToolCall } from '../kafka/tools/readToolCall';
 import { type OpenContext, runTool } from './runTool';
 import { noteSearches } from './runToolWithHint';
@@ -22,7 +21,7 @@ export async function runToolInTest(
   streams: CommandStreams,
   openContext: OpenContext,
 ): Promise<number> {
-  const { environment } = currentCommand();
+  const { environment } = streams.invocation;
   const { notes } = streams;
   const words = [name, ...argv] as const;
   const searches = noteSearches(streams, (own) => openContext({ ...own, language: notes.test?.language }));

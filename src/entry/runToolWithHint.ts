@@ -36,7 +36,7 @@ export async function runToolWithHint(
   const hintStreams = hidesHints ? { ...streams, hidesHints: false } : streams;
   const command = { streams, words: [name, ...argv], openContext: () => openContext(streams) };
   const startReport = () => toolReporter(command, () => readToolCall(name, argv).changes);
-  if (!showsHints(hintStreams) || isReplayed()) {
+  if (!showsHints(hintStreams) || isReplayed(streams.invocation)) {
     const report = startReport();
     const exitCode = await runTool(name, argv, streams, openContext);
     await report?.(exitCode === 0);
@@ -44,14 +44,18 @@ export async function runToolWithHint(
   }
   const watcher = new ToolWatcher([name, ...argv], hintStreams, noteSearches(streams, openContext));
   try {
-    if (tools[name] && mayConfuseWithRealKafka(streams)) await hintAtSimulation(name, () => openContext(streams));
+    if (tools[name] && mayConfuseWithRealKafka(streams))
+      await hintAtSimulation(streams.invocation, name, () => openContext(streams));
     const report = startReport();
     const exitCode = await runTool(name, argv, streams, openContext, watcher);
-    const session = openSessions().at(-1);
+    const session = openSessions(streams.invocation).at(-1);
     const jump = session && (exitCode !== 0 || streams.notes.printedError !== undefined) && clockJumpHint(session);
     await watcher.atEnd(exitCode, session);
     if (jump) printHintLine(hintStreams, localized(await openContext(streams), jump));
-    const clock = exitCode === 0 && absoluteTime.test(argv.join(' ')) ? openSessions().at(-1)?.clock() : undefined;
+    const clock =
+      exitCode === 0 && absoluteTime.test(argv.join(' '))
+        ? openSessions(streams.invocation).at(-1)?.clock()
+        : undefined;
     const distance = clock && clockDistanceHint(clock);
     if (distance) printHintLine(hintStreams, localized(await openContext(streams), distance));
     if (exitCode === 0 && name.endsWith('-perf-test') && !argv.some((word) => /^(?:-h|--help|--version)$/.test(word)))
@@ -67,9 +71,9 @@ export async function runToolWithHint(
 }
 
 export function noteSearches(streams: CommandStreams, openContext: OpenContext): NoteSearches {
-  const currentView = () => openSessions().at(-1)?.view;
+  const currentView = () => openSessions(streams.invocation).at(-1)?.view;
   const slip = async (run: ToolRun) => {
-    const session = openSessions().at(-1);
+    const session = openSessions(streams.invocation).at(-1);
     if (!session) return undefined;
     const { slipNote } = await import('../features/advice/slips/slipNote');
     const context = await openContext(streams);

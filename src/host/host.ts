@@ -2,7 +2,7 @@ import { currentPlatform, type Platform, usePlatform } from '../base/platform';
 import type { Databases } from './interfaces/databases';
 import type { FileSystem, Paths } from './interfaces/files';
 import type { Need } from './interfaces/needs';
-import type { CommandState, Processes, Programs, User } from './interfaces/processes';
+import type { Invocation, Processes, Programs, User } from './interfaces/processes';
 import type { RepeatableSystem, Shell } from './interfaces/shell';
 import type { Terminal } from './interfaces/terminal';
 
@@ -30,10 +30,10 @@ export interface Host extends Platform, RepeatableSystem {
   requireComputer?(need: Need): never;
 }
 
-const boxedCommands = new WeakMap<CommandState, Host>();
+const boxedCommands = new WeakMap<Invocation, Host>();
 
 /** A box or a simulated computer calls this for each command that starts in it. */
-export function confineTo(command: CommandState, host: Host): void {
+export function confineTo(command: Invocation, host: Host): void {
   boxedCommands.set(command, host);
 }
 

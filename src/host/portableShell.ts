@@ -1,9 +1,9 @@
 import { toText } from '../base/bytes';
 import { shellText } from '../base/text/shell';
 import { currentHost } from './host';
-import type { CommandState } from './interfaces/processes';
+import type { Invocation } from './interfaces/processes';
 import type { Shell, ShellTools } from './interfaces/shell';
-import { changedState, currentCommand, runWithState } from './process/commandState';
+import { changedInvocation, currentCommand, runWithInvocation } from './process/commandState';
 import type { ComputerPrograms, StartProcess } from './shell/context';
 import { PortableLabShell } from './shell/labShell';
 import { needsMoreInput } from './shell/needsMoreInput';
@@ -42,7 +42,7 @@ export function portableShell({ withOwnInterrupt, startProcess, programs }: Prom
         return withOwnInterrupt((sleep) => session.run(line, tools.streams, sleep));
       };
       try {
-        return await runWithState(stateIn(session), () => action({ run, runsEveryTool: true }));
+        return await runWithInvocation(invocationIn(session), () => action({ run, runsEveryTool: true }));
       } finally {
         session.close();
       }
@@ -59,8 +59,8 @@ function sessionOf(
 }
 
 /** The state of a prompt, whose folder and environment follow its session. */
-function stateIn(session: ShellSession): CommandState {
-  return changedState(currentCommand(), {
+function invocationIn(session: ShellSession): Invocation {
+  return changedInvocation(currentCommand(), {
     get folder() {
       return session.folder;
     },

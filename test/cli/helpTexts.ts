@@ -1,6 +1,7 @@
 import { expect } from 'vitest';
 import { cli } from '../../src/cli/cli';
 import type { CliContext } from '../../src/features/common/command/context';
+import { plainCommand } from './plainCommand';
 
 /** Runs kafka-lab in this process to get the help text of a command, such as "broker stop". */
 export async function help(command: string, language = 'en', columns = 80): Promise<string> {
@@ -9,6 +10,7 @@ export async function help(command: string, language = 'en', columns = 80): Prom
     argv: `${command || '--all'} --help`.split(' '),
     language,
     columns,
+    ...plainCommand(),
     out: (line: string) => lines.push(line),
     err: (line: string) => lines.push(line),
   } as unknown as CliContext;

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runCommand } from '../../src/entry/commands';
-import { innerCommandState, runWithState } from '../../src/host/process/commandState';
+import { innerInvocation, runWithInvocation } from '../../src/host/process/commandState';
 import { Progress } from '../../src/host/terminal/progress';
 import { capturingStreams } from '../../src/host/terminal/streams';
 import { oneLine, TypedShell } from '../features/course/labs/verdict/prompt';
@@ -177,11 +177,11 @@ test("the line of progress of Kafka's tools has the language of the lab", async 
   let nowMs = 0;
   const screen = { columns: () => 80, standardOutput: () => 'file' as const, nowMs: () => (nowMs += 1000) };
   const streams = { ...capturingStreams(new Uint8Array(), () => {}), isTerminal: (stream) => stream === 2 };
-  const state = innerCommandState({ folder: join(shell.folder, 'work'), environment: {}, ownsProcess: false });
+  const state = innerInvocation({ folder: join(shell.folder, 'work'), environment: {}, ownsProcess: false });
   const argv = `${server} --topic orders --num-records 10 --record-size 1 --throughput -1`.split(' ');
   const run = () =>
     runCommand('kafka-producer-perf-test', argv, { ...streams, progress: new Progress(output, screen) });
-  expect((await runWithState(state, run)).exitCode).toBe(0);
+  expect((await runWithInvocation(state, run)).exitCode).toBe(0);
   expect(lines.join('\n')).toContain('보낸 레코드');
   expect(lines.join('\n')).not.toMatch(/[a-z]{2}/);
 });

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { splitShellWords } from '../../src/base/text/typedWords';
 import { runCaptured } from '../../src/entry/commands';
-import { innerCommandState } from '../../src/host/process/commandState';
+import { innerInvocation } from '../../src/host/process/commandState';
 import { clusterFileIn, homeFolderName } from '../../src/storage/locations/clusterPaths';
 import { KeptFile } from '../../src/storage/store/keptFile';
 import { type Answer, answerOf, type ReplayShell } from './replayShell';
@@ -28,7 +28,7 @@ export class DirectCalls {
     }
     const [script, ...argv] = splitShellWords(command).words;
     const environment = { ...process.env, KAFKA_LAB_HOME: '', KAFKA_LAB_FROM: '' };
-    const state = innerCommandState({ folder: this.shell.workFolder, environment, ownsProcess: false });
+    const state = innerInvocation({ folder: this.shell.workFolder, environment, ownsProcess: false });
     this.file.keep();
     const call = { name: script!.replace('.sh', ''), argv, input: Buffer.from(stdin) };
     const { texts, exitCode } = await runCaptured(state, call);

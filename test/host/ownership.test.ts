@@ -6,7 +6,7 @@ import { english } from '../../src/base/text/phrase';
 import { shellQuote } from '../../src/base/text/shell';
 import { type ProcessUser, whyCommandsUntrusted, whyUntrusted } from '../../src/host/files/ownership';
 import { currentHost, useHost } from '../../src/host/host';
-import { currentCommand, runWithState } from '../../src/host/process/commandState';
+import { currentCommand, runWithInvocation } from '../../src/host/process/commandState';
 import { installClusterFile } from '../../src/storage/files/createCluster';
 
 const isRoot = process.getuid!() === 0;
@@ -114,6 +114,6 @@ test.each([
   const create = () => installClusterFile(join(home, 'labs/a/cluster.db'), (draft) => writeFileSync(draft, ''), false);
   expect(create).toThrow(`on another disk, or if you trust it: export KAFKA_LAB_TRUST=${shellQuote(home)}`);
   expect(host.files.list(folder)).toEqual([]);
-  runWithState({ ...currentCommand(), environment: { KAFKA_LAB_TRUST: home } }, create);
+  runWithInvocation({ ...currentCommand(), environment: { KAFKA_LAB_TRUST: home } }, create);
   expect(host.files.list(join(home, 'labs/a'))).toEqual(['cluster.db']);
 });

@@ -6,8 +6,8 @@ import { toBytes } from '../../src/base/bytes';
 import { runCaptured, serviceContext } from '../../src/entry/commands';
 import type { CliContext } from '../../src/features/common/command/context';
 import { readFileFromDisk } from '../../src/host/files/wholeText';
-import type { CommandState } from '../../src/host/interfaces/processes';
-import { innerCommandState, runWithState } from '../../src/host/process/commandState';
+import type { Invocation } from '../../src/host/interfaces/processes';
+import { currentCommand, innerInvocation, runWithInvocation } from '../../src/host/process/commandState';
 import { Output } from '../../src/host/terminal/output';
 import { capturingStreams } from '../../src/host/terminal/streams';
 import type { ClusterSession } from '../../src/storage/sessions/clusterSession';
@@ -93,7 +93,9 @@ export class Console {
   withSession<T>(action: (session: ClusterSession) => T): T {
     const restoreClock = this.replaceClock('withSession');
     try {
-      return runWithState(this.commandState(), () => withSession(this.file, ignoredOutput, action));
+      return runWithInvocation(this.commandState(), () =>
+        withSession(this.file, { invocation: currentCommand(), output: ignoredOutput }, action),
+      );
     } finally {
       restoreClock();
     }
@@ -101,9 +103,9 @@ export class Console {
 
   /** Runs a feature's function as a command of kafka-lab would. */
   withContext<T>(action: (context: CliContext) => Promise<T>): Promise<T> {
-    return runWithState(this.commandState('kafka-lab'), async () => {
+    return runWithInvocation(this.commandState('kafka-lab'), async () => {
       const streams = capturingStreams(new Uint8Array(), () => undefined);
-      return action(await serviceContext(streams, ['kafka-lab'])).finally(closeSessions);
+      return action(await serviceContext(streams, ['kafka-lab'])).finally(() => closeSessions(currentCommand()));
     });
   }
 
@@ -131,11 +133,11 @@ export class Console {
     rmSync(this.home, { recursive: true, force: true });
   }
 
-  private commandState(line = ''): CommandState {
+  private commandState(line = ''): Invocation {
     // With KAFKA_LAB_DEBUG, the report of a bug has a stack trace.
     const environment = { KAFKA_LAB_HOME: this.home, XDG_DATA_HOME: join(this.home, 'user'), KAFKA_LAB_DEBUG: '1' };
-    const state: CommandState = {
-      ...innerCommandState({ folder: this.home, environment, ownsProcess: false }),
+    const state: Invocation = {
+      ...innerInvocation({ folder: this.home, environment, ownsProcess: false }),
       readFile: (path) => (path.startsWith('plan:') ? toBytes(this.virtualFile(path)) : readFileFromDisk(path)),
     };
     if (needsClosedFile.test(line)) this.keptFile.close();

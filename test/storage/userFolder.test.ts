@@ -1,10 +1,10 @@
 import { tmpdir } from 'node:os';
 import { expect, test } from 'vitest';
-import { innerCommandState, runWithState } from '../../src/host/process/commandState';
+import { innerInvocation, runWithInvocation } from '../../src/host/process/commandState';
 import { userFolder } from '../../src/storage/locations/userFolder';
 
 test("tests keep the user's results in their temporary folder, also with an environment of their own", () => {
-  const state = innerCommandState({ folder: tmpdir(), environment: {}, ownsProcess: false });
+  const state = innerInvocation({ folder: tmpdir(), environment: {}, ownsProcess: false });
   expect(userFolder()).toContain(tmpdir());
-  expect(runWithState(state, userFolder)).toContain(tmpdir());
+  expect(runWithInvocation(state, userFolder)).toContain(tmpdir());
 });

@@ -18,6 +18,8 @@ export interface Problem {
   readonly advice?: Phrase | undefined;
   /** The path of a file that the command lacks. */
   readonly missingFile?: string | undefined;
+  /** The tool has refused its command line, so it has not asked the cluster. */
+  readonly isInArguments?: true;
 }
 
 export interface CommandResult {

@@ -68,7 +68,7 @@ export async function produceRecords(
   { findReason, describeNewTopic }: ProduceHints,
 ): Promise<void> {
   const session = context.open();
-  if (!showsHints(context.streams) || isReplayed())
+  if (!showsHints(context.streams) || isReplayed(context.invocation))
     return writeRecords(context, session, { ...options, topic, values });
   const [trace, firstOffset] = [new RequestTrace(), session.view.past.nextOffset()];
   const hadTopic = session.view.topic(topic) !== undefined;

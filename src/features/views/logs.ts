@@ -7,8 +7,9 @@ import { withWriteErrors } from '../../host/files/fileErrors';
 import { WakeUp } from '../../host/files/wakeUp';
 import { freeDraftPath } from '../../host/files/wholeText';
 import { currentHost, fileSystem } from '../../host/host';
+import type { Invocation } from '../../host/interfaces/processes';
 import { join } from '../../host/paths';
-import { currentCommand, pathToOpen } from '../../host/process/commandState';
+import { pathToOpen } from '../../host/process/commandState';
 import type { ClusterNode } from '../../sim/model/cluster';
 import { isController } from '../../sim/model/liveness';
 import type { NodeDescription } from '../../sim/model/storage';
@@ -49,8 +50,8 @@ const longHistoryRecords = 50_000;
  * partitions would then need 400 MB. Short histories keep the default, because V8 cannot use its cache of compiled code
  * after a flag has changed.
  */
-function limitHeapGrowth(view: StoredCluster): void {
-  if (currentCommand().ownsProcess && view.past.lastOffset() > longHistoryRecords)
+function limitHeapGrowth(invocation: Invocation, view: StoredCluster): void {
+  if (invocation.ownsProcess && view.past.lastOffset() > longHistoryRecords)
     currentHost().processes.limitHeapGrowth(20);
 }
 
@@ -67,7 +68,7 @@ export async function printLog(context: CliContext, id: number, options: LogOpti
   const read = (view: StoredCluster): void => {
     if (logs?.canContinueWith(view)) return logs.read(view);
     if (logs) context.err(localized(context, ["The cluster's history has changed. The log begins again."]));
-    limitHeapGrowth(view);
+    limitHeapGrowth(context.invocation, view);
     const attempt = view.node(id) ? undefined : failedAttempt(view, id);
     const nodes = attempt ? [attempt] : chosenNodes(view, [id]);
     // By default, print server.log, the first of `logFiles`. A KRaft controller adds controller.log, the second.
@@ -136,7 +137,7 @@ export function writeLogs(context: CliContext, id: number | undefined, folder: s
     draft.buffer = '';
   };
   const write = (view: StoredCluster): void => {
-    limitHeapGrowth(view);
+    limitHeapGrowth(context.invocation, view);
     const nodes = chosenNodes(view, id === undefined ? [] : [id]);
     createFolders(folder, nodes);
     for (const name of nodes.flatMap((node) => files.map((file) => `${node.id}/${file}`)))

@@ -1,10 +1,10 @@
 import { type Message, PhraseError } from '../../base/text/phrase';
 import { confineTo, currentHost, type Host } from '../host';
 import type { Need } from '../interfaces/needs';
-import type { CommandState, Environment, Processes, Programs } from '../interfaces/processes';
+import type { Environment, Invocation, Processes, Programs } from '../interfaces/processes';
 import type { Shell } from '../interfaces/shell';
 import { portableShell } from '../portableShell';
-import { currentCommand, innerCommandState } from '../process/commandState';
+import { currentCommand, innerInvocation } from '../process/commandState';
 import { notFoundExitCode } from '../process/exitCodes';
 import { shellPath } from '../shell/shellPaths';
 import { ConfinedFiles } from './confinedFiles';
@@ -19,7 +19,7 @@ export class Box {
   readonly workFolder: string;
   readonly environment: Environment;
   private readonly host: Host;
-  private readonly state: CommandState;
+  private readonly state: Invocation;
   private refused: Need | undefined;
   private shell: Shell | undefined;
 
@@ -31,7 +31,7 @@ export class Box {
     for (const each of [this.workFolder, tempFolder]) outer.files.makeFolder(each, { recursive: true, mode: 0o700 });
     this.environment = { HOME: shellPath(outer, this.workFolder), TZ: 'UTC', LC_ALL: 'C.UTF-8' };
     const { ownsProcess } = currentCommand();
-    this.state = innerCommandState({ folder: this.workFolder, environment: this.environment, ownsProcess });
+    this.state = innerInvocation({ folder: this.workFolder, environment: this.environment, ownsProcess });
     const files = new ConfinedFiles(outer, new Reach(outer, folder, lent), this.workFolder, this.noteRefusal);
     const box = this;
     // Each member is named, so that the compiler asks for a decision about a new one.
@@ -61,7 +61,7 @@ export class Box {
 
   /** The box also applies to the action's promises and timers, and to every command that it starts. */
   run<T>(action: () => T): T {
-    return this.host.processes.runWithState(this.state, action);
+    return this.host.processes.runWithInvocation(this.state, action);
   }
 
   /** The first thing that the box has refused since the last call. The command itself has only seen an error. */
@@ -93,8 +93,8 @@ export class Box {
         return { folder, environment, ownsProcess, identity: own.identity, sleep: own.sleep };
       },
       innerCommand: outer.innerCommand,
-      runWithState: (state, action) =>
-        outer.runWithState(state, () => {
+      runWithInvocation: (state, action) =>
+        outer.runWithInvocation(state, () => {
           confineTo(state, this.host);
           return action();
         }),

@@ -1,9 +1,9 @@
 import { confineTo, currentHost, type Host } from '../host';
-import type { CommandState, Environment, Processes } from '../interfaces/processes';
+import type { Environment, Invocation, Processes } from '../interfaces/processes';
 import type { Shell } from '../interfaces/shell';
 import { posixPaths } from '../memory/posixPaths';
 import { portableShell } from '../portableShell';
-import { currentCommand, innerCommandState } from '../process/commandState';
+import { currentCommand, innerInvocation } from '../process/commandState';
 import { mountedDatabases, mountedFiles } from './mountedFiles';
 import { type Layout, Mounts } from './mounts';
 
@@ -14,7 +14,7 @@ import { type Layout, Mounts } from './mounts';
 export class SimulatedComputer {
   readonly mounts: Mounts;
   /** The commands that have run on this computer. */
-  readonly commands = new WeakSet<CommandState>();
+  readonly commands = new WeakSet<Invocation>();
   private readonly host: Host;
 
   /** @param release see `mountedFiles` */
@@ -55,16 +55,16 @@ export class SimulatedComputer {
   }
 
   /** The computer also applies to the action's promises and timers, and to every command that it starts. */
-  run<T>(action: () => T): T {
+  run<T>(action: (invocation: Invocation) => T): T {
     const { ownsProcess } = currentCommand();
-    const state = innerCommandState({ folder: this.layout.home, environment: this.environment, ownsProcess });
-    return this.host.processes.runWithState(state, action);
+    const state = innerInvocation({ folder: this.layout.home, environment: this.environment, ownsProcess });
+    return this.host.processes.runWithInvocation(state, () => action(state));
   }
 
   private ownProcesses(outer: Processes): Processes {
     const own: Partial<Processes> = {
-      runWithState: (state, action) =>
-        outer.runWithState(state, () => {
+      runWithInvocation: (state, action) =>
+        outer.runWithInvocation(state, () => {
           this.commands.add(state);
           confineTo(state, this.host);
           return action();

@@ -1,4 +1,4 @@
-import type { CommandState, Environment, Processes } from '../interfaces/processes';
+import type { Environment, Invocation, Processes } from '../interfaces/processes';
 import type { Terminal } from '../interfaces/terminal';
 import { interruptedExitCode } from '../process/exitCodes';
 import { announceProcess, findAnnouncedProcesses, isAnnounced } from './otherTabs';
@@ -35,9 +35,9 @@ export class ProcessInterrupted extends Error {}
 
 interface Process {
   readonly place: ProcessPlace;
-  readonly ownState: CommandState;
+  readonly ownState: Invocation;
   /** Differs from `ownState` while another command runs inside this process. */
-  state: CommandState;
+  state: Invocation;
   /** True while its code is on the call stack, or waits for something else than the scheduler. */
   isActive: boolean;
   isAnnounced: boolean;
@@ -50,7 +50,7 @@ interface Process {
 /** See `Processes.workWhileOthersBlock`. */
 interface BackgroundWork {
   readonly owner: Process;
-  readonly state: CommandState;
+  readonly state: Invocation;
   readonly work: (blockedMs: number) => void;
 }
 
@@ -119,7 +119,7 @@ export function wakeSleepers(): void {
   for (const wake of [...sleepers]) wake();
 }
 
-function stateAt(place: ProcessPlace, identity: string): CommandState {
+function stateAt(place: ProcessPlace, identity: string): Invocation {
   return {
     get folder() {
       return place.folder;
@@ -235,7 +235,7 @@ function sleepSync(ms: number): void {
     running = owner;
     owner.isActive = true;
     try {
-      runWithState(state, () => work(ms));
+      runWithInvocation(state, () => work(ms));
     } finally {
       owner.isActive = false;
       running = blocked;
@@ -243,7 +243,7 @@ function sleepSync(ms: number): void {
   }
 }
 
-function runWithState<T>(state: CommandState, action: () => T): T {
+function runWithInvocation<T>(state: Invocation, action: () => T): T {
   const own = runningProcess();
   const before = own.state;
   const restore = () => {
@@ -268,7 +268,7 @@ export const scheduledProcesses: Processes = {
     return runningProcess().ownState;
   },
   innerCommand: () => runningProcess().state,
-  runWithState,
+  runWithInvocation,
   sleepSync,
   workWhileOthersBlock: (work) => {
     const owner = runningProcess();

@@ -6,10 +6,10 @@ import type { WorkBudget } from '../../base/workBudget';
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
- * What an operating system gives to a process. Several commands can run in one process at the same time, so each
- * command has its own state, and no command changes the process's folder or environment.
+ * What a command is given: its folder, environment, identity, caller and limits. It does not change. Several commands
+ * can run in one process at the same time, so each has its own, and none changes the process's folder or environment.
  */
-export interface CommandState {
+export interface Invocation {
   /** The absolute path of the working directory. */
   readonly folder: string;
   readonly environment: Environment;
@@ -17,7 +17,7 @@ export interface CommandState {
   readonly identity: string;
   /** The process belongs to kafka-lab, so the command may use its terminal and its signals. */
   readonly ownsProcess: boolean;
-  /** The command's caller waits for its end. See `innerCommandState`. */
+  /** The command's caller waits for its end. See `innerInvocation`. */
   readonly isInner?: true;
   /** Replaces the reading of the files that the user names. A drill records and replays these files. */
   readonly readFile?: (path: string) => Uint8Array;
@@ -32,11 +32,11 @@ export interface CommandState {
   /** The command moves the clock for a `sleep`, which has already waited for the other jobs. */
   readonly isSleepOfScript?: boolean | undefined;
   /** The command has its turn in a real shell, so the commands inside it need none. */
-  isInTurn?: boolean;
+  readonly isInTurn?: boolean;
   /** The tool has other commands beside it that the script cannot see, as in the shell of a container. */
   readonly takesNoTurns?: boolean | undefined;
   /** Set inside a `timeout` of such a script. */
-  timeLimit?: TimeLimit | undefined;
+  readonly timeLimit?: TimeLimit | undefined;
   /** Set for a tool of a script in the shell without bash. It ends that script with a message. */
   readonly stopScript?: (message: string) => void;
   /** Set for a test's script. It runs a calculation, and breaks it off at the script's time limit. */
@@ -44,15 +44,9 @@ export interface CommandState {
   /** Limits a command of a link, a hand-in or a test. Commands that run inside it share the budget. */
   readonly workBudget?: WorkBudget | undefined;
   /** A tool ends if it logs an error after this much simulated time. */
-  givesUpAfterMs?: number | undefined;
-  /** The --lang of the command that has just ended, for the lines that follow its output. */
-  chosenLanguage?: string | undefined;
-  /** Shows the output so far, and sleeps like `sleep`. Waits on a live clock use it. */
-  pauseForWait?: ((ms: number, isWoken: () => boolean) => Promise<number | undefined>) | undefined;
+  readonly givesUpAfterMs?: number | undefined;
   /** Set for the commands of a test. */
   readonly test?: TestRequest | undefined;
-  /** The command cleans up after a signal, so its waits must not end for that signal again. */
-  isSignalled?: boolean;
   /**
    * Sleeps for this real time (ms). It polls `shouldWake`, and returns early if that is true. Returns an exit code if
    * the command must end, for example after Ctrl-C.
@@ -155,12 +149,12 @@ export interface Processes {
   exists(id: number): boolean;
   /** Whether the command with this `identity` runs. A suspended one counts only with `orSuspended`. */
   isRunning(identity: string, orSuspended?: boolean): boolean;
-  /** The state of the command that started this process. Relative paths of `FileSystem` begin in its folder. */
-  readonly ownCommand: CommandState;
-  /** The state that `runWithState` has given to the running code. */
-  innerCommand(): CommandState | undefined;
-  /** The state also applies to the action's promises and timers. */
-  runWithState<T>(state: CommandState, action: () => T): T;
+  /** The invocation of the command that started this process. Relative paths of `FileSystem` begin in its folder. */
+  readonly ownCommand: Invocation;
+  /** The invocation that `runWithInvocation` has given to the running code. */
+  innerCommand(): Invocation | undefined;
+  /** The invocation also applies to the action's promises and timers. */
+  runWithInvocation<T>(invocation: Invocation, action: () => T): T;
   /** Blocks the whole process for this real time (ms). */
   sleepSync(ms: number): void;
   /**
@@ -197,7 +191,7 @@ export interface ProgramSupport {
   /** Runs a command without a terminal and without input. All that it has started ends with it. It needs bash. */
   runToEnd(
     words: readonly string[],
-    place: Pick<CommandState, 'folder' | 'environment'>,
+    place: Pick<Invocation, 'folder' | 'environment'>,
     limits: RunLimits,
   ): Promise<EndedRun>;
 }

@@ -1,11 +1,9 @@
-import type { JavaException } from '../../base/jvm/exception';
 import type { CommandResult } from '../../base/text/commandResult';
 import { PhraseError } from '../../base/text/phrase';
-import type { Output } from '../terminal/output';
-import type { Streams } from '../terminal/streams';
+import type { RunningCommand, Streams } from '../terminal/streams';
 import type { FileSystem, Paths } from './files';
 import type { Need } from './needs';
-import type { CommandState, Processes, ProgramResult, User } from './processes';
+import type { Invocation, Processes, ProgramResult, User } from './processes';
 
 /** Returns a whole number from 0 to `bound` - 1. */
 export type Random = (bound: number) => number;
@@ -50,17 +48,15 @@ export interface ToolCall {
   /** All of standard input. */
   readonly input: Uint8Array;
   /** The tool runs beside the other parts of its script. It uses these streams instead of `input` and the result. */
-  readonly inScript?: Pick<CommandState, 'environment' | 'sleep' | 'script' | 'timeLimit'> & {
+  readonly inScript?: Pick<Invocation, 'environment' | 'sleep' | 'script' | 'timeLimit'> & {
     readonly streams: Streams;
   };
   /** The language of kafka-lab's own output; English if it is not set. */
   readonly language?: string;
   /** The width for kafka-lab's own output; no limit if it is not set. */
   readonly shownColumns?: number;
-  /** See `CommandState`. */
+  /** See `Invocation`. */
   readonly givesUpAfterMs?: number;
-  /** Gets the `exception` of the result. */
-  readonly noteFailure?: (thrown: JavaException) => void;
 }
 
 /** The result of one of our commands, with its output. */
@@ -167,15 +163,15 @@ export interface ShellTools {
   readonly streams: Streams;
   readonly needsOwnProcess: (call: StubCall) => boolean;
   /** Runs a tool in this process. */
-  readonly run: (call: StubCall, streams: Streams) => Promise<CommandResult>;
-  /** Only a shell that contains `ls`, `cat` and `rm` can show the disks. `output` gets the cluster's notices. */
-  readonly disks?: (output: Output) => ShellDisks;
+  readonly run: (call: StubCall, streams: Streams, invocation: Invocation) => Promise<CommandResult>;
+  /** Only a shell that contains `ls`, `cat` and `rm` can show the disks. */
+  readonly disks?: (command: RunningCommand) => ShellDisks;
   /** For `ps`, `pgrep`, `nc -z` and `kill`, if the shell contains them. */
-  readonly servers?: (output: Output) => Promise<ShellServers>;
+  readonly servers?: (command: RunningCommand) => Promise<ShellServers>;
   /** The cluster's clock, if the shell should use it instead of the computer's. @throws DiskFullError */
-  readonly clock?: (output: Output) => ShellClock | undefined;
+  readonly clock?: (command: RunningCommand) => ShellClock | undefined;
   /** Whether `run` handles the `dockerNames`. Otherwise they are the computer's programs, so a true must stay true. */
-  readonly simulatesDocker?: (output: Output) => boolean;
+  readonly simulatesDocker?: (command: RunningCommand) => boolean;
 }
 
 /** A command that a lab's shell passes to this process. */

@@ -6,7 +6,7 @@ import { unlessFailed } from '../../base/unlessFailed';
 import { ClusterFileError } from '../files/fileErrors';
 import type { Host } from '../host';
 import type { Databases } from '../interfaces/databases';
-import type { CommandState, Processes, User } from '../interfaces/processes';
+import type { Invocation, Processes, User } from '../interfaces/processes';
 import type { Shell } from '../interfaces/shell';
 import { callerOf } from './caller';
 import { ensureCompanion, runCompanion } from './companion';
@@ -100,7 +100,7 @@ const databases: Databases = {
     }),
 };
 
-const ownCommand: CommandState = {
+const ownCommand: Invocation = {
   get folder() {
     try {
       return process.cwd();
@@ -121,7 +121,7 @@ const ownCommand: CommandState = {
 };
 
 /** Most processes run only one command, and never create this storage. */
-let innerCommands: AsyncLocalStorage<CommandState> | undefined;
+let innerCommands: AsyncLocalStorage<Invocation> | undefined;
 
 const processes: Processes = {
   ownId: process.pid,
@@ -132,7 +132,7 @@ const processes: Processes = {
   isRunning: (identity, orSuspended) => (isWindows ? isRunningOnWindows(identity) : isRunning(identity, orSuspended)),
   ownCommand,
   innerCommand: () => innerCommands?.getStore(),
-  runWithState: (state, action) => {
+  runWithInvocation: (state, action) => {
     forgetProcessStates();
     innerCommands ??= new AsyncLocalStorage();
     return innerCommands.run(state, action);

@@ -1,14 +1,15 @@
+import { setDefaultZone } from '../../base/jvm/timeZone';
 import type { Message } from '../../base/text/phrase';
 import { currentBudget } from '../../base/workBudget';
 import { currentHost } from '../host';
-import type { BashScript, CommandState } from '../interfaces/processes';
+import type { BashScript, Environment, Invocation } from '../interfaces/processes';
 import { interruptedExitCode } from './exitCodes';
 
 /**
- * The state of a command that runs inside another command or program. Its caller waits for its end, so it cannot wait
+ * For a command that runs inside another command or program. Its caller waits for its end, so it cannot wait
  * for other commands. If it tries to, it ends as after Ctrl-C. A sleep of 0 ms is no wait.
  */
-export function innerCommandState(place: Pick<CommandState, 'folder' | 'environment' | 'ownsProcess'>): CommandState {
+export function innerInvocation(place: Pick<Invocation, 'folder' | 'environment' | 'ownsProcess'>): Invocation {
   // Its caller reads its output, as a lab does. The user's wish for reports is not meant for that.
   const { KAFKA_LAB_REPORT, ...withoutReport } = place.environment;
   return {
@@ -23,24 +24,64 @@ export function innerCommandState(place: Pick<CommandState, 'folder' | 'environm
   };
 }
 
-/** The state of the command whose code is running. */
-export function currentCommand(): CommandState {
+/** The invocation of the command whose code is running. Features and storage get it as an argument instead. */
+export function currentCommand(): Invocation {
   const { processes } = currentHost();
   return processes.innerCommand() ?? processes.ownCommand;
 }
 
-/** Runs an action as a command with this state. The state also applies to the action's promises and timers. */
-export function runWithState<T>(state: CommandState, action: () => T): T {
-  return currentHost().processes.runWithState(state, action);
+/** Runs an action as a command with this invocation, which also applies to the action's promises and timers. */
+export function runWithInvocation<T>(invocation: Invocation, action: () => T): T {
+  return currentHost().processes.runWithInvocation(invocation, action);
 }
 
 /** The same command with other values. Getters stay getters, because a value may be slow to read or may throw. */
-export function changedState(state: CommandState, changes: Partial<CommandState>): CommandState {
-  const properties = { ...Object.getOwnPropertyDescriptors(state), ...Object.getOwnPropertyDescriptors(changes) };
-  const changed = Object.defineProperties({}, properties) as CommandState;
-  const listener = listeners.get(state);
+export function changedInvocation(invocation: Invocation, changes: Partial<Invocation>): Invocation {
+  const properties = { ...Object.getOwnPropertyDescriptors(invocation), ...Object.getOwnPropertyDescriptors(changes) };
+  const changed = Object.defineProperties({}, properties) as Invocation;
+  const listener = listeners.get(invocation);
   if (listener) listeners.set(changed, listener);
   return changed;
+}
+
+/** Runs an action as the present command, with further variables. */
+export function withVariables<T>(variables: Environment, action: (invocation: Invocation) => T): T {
+  const present = currentCommand();
+  const invocation = changedInvocation(present, { environment: { ...present.environment, ...variables } });
+  return runWithInvocation(invocation, () => action(invocation));
+}
+
+/** The variables that choose the cluster, the place of its clients and the wording of a sentence, at any depth. */
+type AmbientVariable =
+  | 'KAFKA_LAB_HOME'
+  | 'KAFKA_LAB_FROM'
+  | 'KAFKA_LAB_LABS'
+  | 'KAFKA_LAB_PROMPT'
+  | 'KAFKA_LAB_PROMPT_FOLDER'
+  | 'KAFKA_LAB_DEBUG'
+  | 'OLDPWD'
+  | 'XDG_DATA_HOME';
+
+/** Like `absolutePath`, this follows the `cd` and `export` of a prompt. All other variables come from a context. */
+export const ambientVariable = (name: AmbientVariable): string | undefined => currentCommand().environment[name];
+
+/** A prompt is a shell, so its variables are the only ones that change. Its commands inherit them. */
+export function exportAtPrompt(variables: Environment): void {
+  Object.assign(currentCommand().environment, variables);
+}
+
+/** See `isInner`. For the wording of a sentence. */
+export const isInnerCommand = (): boolean => currentCommand().isInner === true;
+
+/** See `isMoveOfDrill`. For the present activity. */
+export const isMoveOfDrill = (): boolean => currentCommand().isMoveOfDrill === true;
+
+const timeZones = new WeakMap<Invocation, string | undefined>();
+
+/** The present command prints times in this zone from now on. Undefined is the user's. */
+export function useTimeZone(zone: string | undefined): void {
+  timeZones.set(currentCommand(), zone);
+  setDefaultZone(() => timeZones.get(currentCommand()));
 }
 
 /** What the code for files tells the running command, of which it knows nothing else. */
@@ -55,18 +96,18 @@ export interface CommandListener {
   noteKeptFile(path: string): void;
 }
 
-const listeners = new WeakMap<CommandState, CommandListener>();
+const listeners = new WeakMap<Invocation, CommandListener>();
 
-/** A prompt runs many commands with one state, so each has its listener only until its end. */
+/** A prompt runs many commands with one invocation, so each has its listener only until its end. */
 export async function withListener<T>(listener: CommandListener, run: () => Promise<T>): Promise<T> {
-  const state = currentCommand();
-  const outer = listeners.get(state);
-  listeners.set(state, listener);
+  const invocation = currentCommand();
+  const outer = listeners.get(invocation);
+  listeners.set(invocation, listener);
   try {
     return await run();
   } finally {
-    if (outer) listeners.set(state, outer);
-    else listeners.delete(state);
+    if (outer) listeners.set(invocation, outer);
+    else listeners.delete(invocation);
   }
 }
 
@@ -75,9 +116,8 @@ export function commandListener(): CommandListener | undefined {
   return listeners.get(currentCommand());
 }
 
-/** The script in a real bash that has started the current command. */
-export function bashScriptAround(): BashScript | undefined {
-  const { environment, isInner } = currentCommand();
+/** The script in a real bash that has started this command. */
+export function bashScriptAround({ environment, isInner }: Invocation): BashScript | undefined {
   return isInner ? undefined : currentHost().processes.scriptOnPath?.(environment.PATH ?? '');
 }
 

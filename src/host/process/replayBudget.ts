@@ -2,7 +2,7 @@ import type { Message } from '../../base/text/phrase';
 import { TranslatedCommandError } from '../../base/text/translatedCommandError';
 import { setBudgetLookUp, type WorkBudget } from '../../base/workBudget';
 import { currentHost } from '../host';
-import { currentCommand, innerCommandState, runWithState } from './commandState';
+import { currentCommand, innerInvocation, runWithInvocation } from './commandState';
 
 /** What the replay of a link or of a hand-in's drill may use. */
 export const replayLimits = {
@@ -64,8 +64,8 @@ export async function withWorkBudget<T>(moveCount: number, action: () => Promise
   const maxUnits = Math.max(replayLimits.units, moveCount * replayLimits.unitsPerMove);
   const workBudget = newWorkBudget(/* a clock that stands still */ () => 0, maxUnits);
   const { folder, environment, ownsProcess } = currentCommand();
-  const state = { ...innerCommandState({ folder, environment, ownsProcess }), workBudget };
-  const result = await runWithState(state, action);
+  const state = { ...innerInvocation({ folder, environment, ownsProcess }), workBudget };
+  const result = await runWithInvocation(state, action);
   workBudget.spend(0);
   return result;
 }

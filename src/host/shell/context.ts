@@ -1,7 +1,7 @@
 import { toBytes } from '../../base/bytes';
 import type { Problem } from '../../base/text/commandResult';
 import { unlessFailed } from '../../base/unlessFailed';
-import type { CommandState } from '../interfaces/processes';
+import type { Invocation } from '../interfaces/processes';
 import type { ShellTools } from '../interfaces/shell';
 import type { Streams } from '../terminal/streams';
 import { type Channels, Collector, Pipe, type Source } from './channels';
@@ -14,7 +14,7 @@ import type { Task } from './tasks';
 /** Runs an action as a new process of the host, which Ctrl-C does not reach. */
 export type StartProcess = (action: () => Promise<void>) => void;
 
-type Place = Pick<CommandState, 'folder' | 'environment'>;
+type Place = Pick<Invocation, 'folder' | 'environment'>;
 
 /** A running program of the computer. No method waits. */
 export interface StartedProgram {
@@ -81,7 +81,7 @@ export interface Context {
   readonly channels: Channels;
   readonly task: Task;
   /** The host's command that runs this task. */
-  readonly process: CommandState;
+  readonly process: Invocation;
   readonly session: Session;
   readonly runner: Runner;
   /** The host's paths of files that the running command removes at its end. */

@@ -1,6 +1,6 @@
 import { toText } from '../../base/bytes';
 import { type CommandResult, exitedWith } from '../../base/text/commandResult';
-import type { CommandState, Processes, ProgramResult } from '../interfaces/processes';
+import type { Invocation, Processes, ProgramResult } from '../interfaces/processes';
 import {
   type LabShell,
   ShellEndedError,
@@ -11,7 +11,7 @@ import {
   type StubCall,
   type ToolCall,
 } from '../interfaces/shell';
-import { currentCommand, runWithState } from '../process/commandState';
+import { currentCommand, runWithInvocation } from '../process/commandState';
 import { signalExitCodes } from '../process/exitCodes';
 import { Output } from '../terminal/output';
 import { capturingStreams, type Streams } from '../terminal/streams';
@@ -25,7 +25,7 @@ const defaultTimeoutMs = 60_000;
 export class PortableLabShell implements LabShell {
   private readonly session: ShellSession;
   /** The command that runs the lab. `answerCall` belongs to it. */
-  private caller: CommandState = currentCommand();
+  private caller: Invocation = currentCommand();
   private hasEnded = false;
   private hasAbandonedJobs = false;
 
@@ -108,13 +108,13 @@ export class PortableLabShell implements LabShell {
     if (this.session.time.isSimulated && (this.hasJobs || this.session.clock.advance)) {
       const { sleep, script, timeLimit } = currentCommand();
       const call = { ...words, input: new Uint8Array(), inScript: { environment, sleep, script, timeLimit, streams } };
-      return exitedWith([name, ...argv], (await runWithState(this.caller, () => this.answerCall(call))).exitCode);
+      return exitedWith([name, ...argv], (await runWithInvocation(this.caller, () => this.answerCall(call))).exitCode);
     }
     const namesInput = name === 'kafka-lab' && (argv.includes('-') || argv[0] === 'shell');
     const readsInput = namesInput || this.tools.get(name)?.readsInput;
     if (readsInput) await streams.waitForInput?.('readInput');
     const call = { ...words, input: readsInput ? streams.readInput() : new Uint8Array() };
-    const { texts, exitCode } = await runWithState(this.caller, () => this.answerCall(call));
+    const { texts, exitCode } = await runWithInvocation(this.caller, () => this.answerCall(call));
     for (const { stream, text } of texts) streams.output.write(stream, text);
     return exitedWith([name, ...argv], exitCode);
   }

@@ -1,6 +1,6 @@
 import type { Environment } from '../interfaces/processes';
 import type { ShellClock, ShellSystem } from '../interfaces/shell';
-import { changedState, currentCommand } from '../process/commandState';
+import { changedInvocation, currentCommand } from '../process/commandState';
 import { signalExitCodes } from '../process/exitCodes';
 import type { Streams } from '../terminal/streams';
 import { type Channels, OwnInput, OwnOutput } from './channels';
@@ -64,7 +64,10 @@ export class ShellSession {
   constructor(private readonly options: SessionOptions) {
     const { tools, simulatesTime = false } = options;
     this.scheduler = new Scheduler(simulatesTime);
-    this.time = new ShellTime(() => this.input && tools.clock?.(this.input.streams.output), simulatesTime);
+    this.time = new ShellTime(
+      () => this.input && tools.clock?.({ invocation: currentCommand(), output: this.input.streams.output }),
+      simulatesTime,
+    );
     this.state = newState(this.ownSystem(), options.folder, options.environment);
     const folders = ['/usr/bin', '/bin', ...searchFolders(options.system, options.environment.PATH ?? '')];
     this.systemFolders = folders.map((folder) => hostPath(this.state, folder));
@@ -240,7 +243,7 @@ export class ShellSession {
       state,
       channels,
       session,
-      process: state.isInteractive ? caller : changedState(caller, { stopScript }),
+      process: state.isInteractive ? caller : changedInvocation(caller, { stopScript }),
       runner: interpreter,
       watch: watcher && { last: {} },
     };

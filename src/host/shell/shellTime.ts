@@ -1,6 +1,6 @@
 import { DiskFullError } from '../files/fileErrors';
 import type { ShellClock } from '../interfaces/shell';
-import { changedState, currentCommand, runWithState } from '../process/commandState';
+import { changedInvocation, currentCommand, runWithInvocation } from '../process/commandState';
 import { stopwatchMs, wallClock } from '../process/wallClock';
 import type { Variables } from './variables';
 
@@ -30,8 +30,8 @@ export class ShellTime {
     const place = `${folder}\0${variables.get('KAFKA_LAB_HOME')}`;
     if (this.cached?.place === place) return this.cached.clock;
     try {
-      const clock = runWithState(
-        changedState(currentCommand(), { folder, environment: variables.environment() }),
+      const clock = runWithInvocation(
+        changedInvocation(currentCommand(), { folder, environment: variables.environment() }),
         this.readClock,
       );
       if (clock && this.isSimulated && !clock.isLive) this.cached = { place, clock };

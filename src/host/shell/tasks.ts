@@ -1,6 +1,6 @@
 import { type Readiness, readinesses } from '../../base/jobOrder';
-import type { CommandState } from '../interfaces/processes';
-import { currentCommand, runWithState } from '../process/commandState';
+import type { Invocation } from '../interfaces/processes';
+import { currentCommand, runWithInvocation } from '../process/commandState';
 import { FatalError, Signalled } from './errors';
 import { comparePlaces, type Place } from './places';
 import { Timers } from './timers';
@@ -9,7 +9,7 @@ import { Timers } from './timers';
 // time, and it gives way only in the waits of this file. So the order of their work is repeatable, and a host without
 // AsyncLocalStorage knows which tool is running.
 
-export type Sleep = CommandState['sleep'];
+export type Sleep = Invocation['sleep'];
 
 /** After this much work, the host gets a turn to notice Ctrl-C, ms. */
 const sliceMs = 40;
@@ -39,7 +39,7 @@ interface Wait {
   readonly untilMs: number;
   readonly resume: () => void;
   /** The state of a waiting tool. */
-  readonly command?: CommandState;
+  readonly command?: Invocation;
   isOver?: boolean;
   failure?: { readonly error: unknown };
 }
@@ -133,7 +133,7 @@ export class Scheduler {
   }
 
   /** Lets all tasks work that come before this one. See base/jobOrder. */
-  waitAsReady(readiness: Readiness, { place }: Task, command?: CommandState): Promise<void> {
+  waitAsReady(readiness: Readiness, { place }: Task, command?: Invocation): Promise<void> {
     const ready = { priority: readinesses.indexOf(readiness), place, lastTurn: this.turns + maxPassedTurns };
     return this.wait(() => true, 0, command, ready);
   }
@@ -149,7 +149,7 @@ export class Scheduler {
   }
 
   /** Ends the turn of the running task, and returns at its next turn. An error of the condition goes to that task. */
-  wait(condition: () => boolean, ms: number, command?: CommandState, ready?: ReadyCommand): Promise<void> {
+  wait(condition: () => boolean, ms: number, command?: Invocation, ready?: ReadyCommand): Promise<void> {
     this.turns += ready ? commandWeight : 1;
     // A tool expects that each of its sleeps notices a signal.
     if (command) this.sliceEndMs = 0;
@@ -181,7 +181,7 @@ export class Scheduler {
   }
 
   private giveTurn({ resume, command }: Wait): Promise<void> {
-    return runWithState(command ?? currentCommand(), () => {
+    return runWithInvocation(command ?? currentCommand(), () => {
       return new Promise((endTurn) => {
         this.endTurn = endTurn;
         resume();
@@ -194,7 +194,7 @@ export class Scheduler {
 function isOver(wait: Wait): boolean {
   const { untilMs, command, condition } = wait;
   try {
-    wait.isOver ||= performance.now() >= untilMs || (command ? runWithState(command, condition) : condition());
+    wait.isOver ||= performance.now() >= untilMs || (command ? runWithInvocation(command, condition) : condition());
   } catch (error) {
     wait.failure = { error };
     wait.isOver = true;

@@ -1,7 +1,7 @@
 import type { TestRequest } from '../../base/text/commandResult';
-import type { CommandState } from '../interfaces/processes';
+import type { Invocation } from '../interfaces/processes';
 import type { StubCall } from '../interfaces/shell';
-import { changedState, runWithState } from '../process/commandState';
+import { changedInvocation, runWithInvocation } from '../process/commandState';
 import { dockerNames } from '../process/dockerNames';
 import { Output } from '../terminal/output';
 import { InputInterrupted, type Streams } from '../terminal/streams';
@@ -26,8 +26,10 @@ export function toolNamed(context: Context, command: string): string | undefined
   // Windows ignores the case of a program's name.
   const program = name.toLowerCase().replace(/\.exe$/, '');
   if (!dockerNames.includes(program) || /\.(?:sh|bat|cmd)$/.test(command)) return undefined;
-  const state = changedState(context.process, placeOf(context));
-  return runWithState(state, () => tools.simulatesDocker?.(own.streams.output)) ? program : undefined;
+  const state = changedInvocation(context.process, placeOf(context));
+  return runWithInvocation(state, () => tools.simulatesDocker?.({ invocation: state, output: own.streams.output }))
+    ? program
+    : undefined;
 }
 
 function placeOf({ state }: Context): Pick<StubCall, 'folder' | 'environment'> {
@@ -52,7 +54,7 @@ export async function runToolInShell(context: Context, name: string, args: reado
   const outerLimit = context.process.timeLimit;
   const isTyped = context.state.scriptName === undefined && !context.state.isJob && task.limits.length === 0;
   const isWatched = context.watch !== undefined && !context.isSleep;
-  const command = changedState(context.process, {
+  const command = changedInvocation(context.process, {
     ...place,
     ...waitsOfTool(context, limit ? task.sleep : sleepOf(context, [name, ...args])),
     timeLimit: limit ?? outerLimit,
@@ -67,7 +69,7 @@ export async function runToolInShell(context: Context, name: string, args: reado
   countTime(context);
   task.scheduler.timers.noteProgress();
   try {
-    const result = await runWithState(command, () => session.tools.run(call, streams));
+    const result = await runWithInvocation(command, () => session.tools.run(call, streams, command));
     const { exitCode, inner = [] } = result;
     streams.output.flush();
     if (isWatched) for (const each of [...inner, result]) noteResult(context, each);
@@ -116,7 +118,7 @@ async function argumentFor(context: Context, word: string): Promise<string> {
 }
 
 /** With bash, `consumer | head` ends only at the next record. Here the consumer ends as soon as it would wait. */
-function sleepOf({ task, channels }: Context, words: readonly string[]): CommandState['sleep'] {
+function sleepOf({ task, channels }: Context, words: readonly string[]): Invocation['sleep'] {
   const programs = dockerNames.includes(words[0]!) ? words : words.slice(0, 1);
   if (!programs.some((each) => /-consumer(?:\.sh)?$/.test(each))) return task.sleep;
   const isUseless = () => channels.get(1)?.sink?.isReaderGone === true;

@@ -1,5 +1,5 @@
 import { quietInputMs } from '../../base/jobOrder';
-import type { CommandState, ScriptTurns, ScriptWaits } from '../interfaces/processes';
+import type { Invocation, ScriptTurns, ScriptWaits } from '../interfaces/processes';
 import { currentCommand } from '../process/commandState';
 import { interruptedExitCode } from '../process/exitCodes';
 import { clockOf, noteRealTime, rankOfSleep } from './clock';
@@ -13,7 +13,7 @@ const forever = Number.POSITIVE_INFINITY;
 export function waitsOfTool(
   context: Context,
   sleepOfTask: Sleep,
-): Pick<CommandState, 'sleep' | 'script' | 'takesNoTurns'> {
+): Pick<Invocation, 'sleep' | 'script' | 'takesNoTurns'> {
   const { time } = context.state.system;
   const sleep: Sleep = (ms, shouldWake) => {
     time.forgetClock();

@@ -1,6 +1,6 @@
 import type { FileStatus, FileSystem } from '../interfaces/files';
 import type { ShellDisks, ShellSystem } from '../interfaces/shell';
-import { changedState, runWithState } from '../process/commandState';
+import { changedInvocation, runWithInvocation } from '../process/commandState';
 import { readWholeFile } from './channels';
 import type { Context } from './context';
 import { hostPath, rootedPath } from './shellPaths';
@@ -119,8 +119,10 @@ export class VisibleFiles {
   /** The shell's folder and variables select the cluster, as they do for a tool. */
   private ask<T>(question: (disks: ShellDisks) => T): T | undefined {
     const { session, state } = this.context;
-    const disks = session.tools.disks?.(session.own.streams.output);
     const place = { folder: state.folder, environment: state.variables.environment() };
-    return disks && runWithState(changedState(this.context.process, place), () => question(disks));
+    const { disks } = session.tools;
+    if (!disks) return undefined;
+    const invocation = changedInvocation(this.context.process, place);
+    return runWithInvocation(invocation, () => question(disks({ invocation, output: session.own.streams.output })));
   }
 }

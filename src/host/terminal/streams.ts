@@ -1,5 +1,6 @@
 import { toText } from '../../base/bytes';
 import type { ReplacedSentences } from '../../base/text/phrase';
+import type { Invocation } from '../interfaces/processes';
 import type { Terminal } from '../interfaces/terminal';
 import { Output } from './output';
 import type { Progress } from './progress';
@@ -43,6 +44,12 @@ export interface Streams {
   readonly progress?: Progress;
 }
 
+/** A command, as far as the opening of a cluster depends on it. Its output gets the cluster's notices. */
+export interface RunningCommand {
+  readonly invocation: Invocation;
+  readonly output: Output;
+}
+
 /** The streams of a command that runs inside this process. Its output is collected. */
 export function capturingStreams(input: Uint8Array, onText: (stream: 1 | 2, text: string) => void): Streams {
   return {
@@ -65,7 +72,7 @@ export function wholeInputReader(readAll: () => Uint8Array): () => InputChunk {
 }
 
 /** The same streams for a command whose input is at its end. */
-export function withoutInput(streams: Streams): Streams {
+export function withoutInput<Given extends Streams>(streams: Given): Given {
   return {
     ...streams,
     readInput: () => new Uint8Array(),

@@ -4,6 +4,7 @@ import { type ClusterAccess, PictureFeed, type PictureUpdate } from '../../featu
 import { homePlace, packageFolder } from '../../host/browser/browserHost';
 import { runProcess } from '../../host/browser/scheduler';
 import { WakeUp } from '../../host/files/wakeUp';
+import { currentCommand } from '../../host/process/commandState';
 import { Output } from '../../host/terminal/output';
 import { currentPaths } from '../../storage/locations/clusterPaths';
 import { withSession } from '../../storage/sessions/openSessions';
@@ -19,7 +20,8 @@ const clusterAccess: ClusterAccess = {
     return currentPaths.path;
   },
   // The commands in the terminal print the same warnings as the picture's session would.
-  withCluster: (path, action) => withSession(path, new Output(() => undefined), action),
+  withCluster: (path, action) =>
+    withSession(path, { invocation: currentCommand(), output: new Output(() => undefined) }, action),
 };
 
 /** The worker's side of the picture. It shows the cluster that commands in the active terminal use. */

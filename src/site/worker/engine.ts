@@ -10,7 +10,7 @@ import { wasmDatabases } from '../../host/browser/sqlite/wasmDatabases';
 import { useHost } from '../../host/host';
 import type { Environment, ProgramResult } from '../../host/interfaces/processes';
 import { MemoryFiles } from '../../host/memory/memoryFiles';
-import { innerCommandState } from '../../host/process/commandState';
+import { innerInvocation } from '../../host/process/commandState';
 import { AccidentService } from '../accident/accidentService';
 import { FileService } from '../files/fileService';
 import { makeFirstCluster } from '../lesson/firstCluster';
@@ -67,7 +67,7 @@ export async function startEngine(keeper: Remote<KeeperLink>) {
 async function run(call: EngineCall): Promise<ProgramResult> {
   const { folder = homeFolder, environment = {}, input = new Uint8Array() } = call;
   const { texts, exitCode } = await runProcess({ folder, environment }, () =>
-    runCaptured(innerCommandState({ folder, environment, ownsProcess: false }), { ...call, input }),
+    runCaptured(innerInvocation({ folder, environment, ownsProcess: false }), { ...call, input }),
   );
   return { texts, exitCode };
 }

@@ -4,14 +4,14 @@ import { runCaptured, serviceContext } from '../../entry/commands';
 import type { CliContext } from '../../features/common/command/context';
 import { homePlace } from '../../host/browser/browserHost';
 import { runProcess } from '../../host/browser/scheduler';
-import type { CommandState } from '../../host/interfaces/processes';
-import { currentCommand, innerCommandState } from '../../host/process/commandState';
+import type { Invocation } from '../../host/interfaces/processes';
+import { currentCommand, innerInvocation } from '../../host/process/commandState';
 import { capturingStreams } from '../../host/terminal/streams';
 import { failureText } from '../../storage/sessions/failureText';
 import { closeSessions } from '../../storage/sessions/openSessions';
 
 /** The folder and the variables of a terminal. They select the cluster. Undefined is the user's folder. */
-export type Place = Pick<CommandState, 'folder' | 'environment'> | undefined;
+export type Place = Pick<Invocation, 'folder' | 'environment'> | undefined;
 
 /** Runs an action like a command that was typed at this place. An error becomes the message of such a command. */
 export function asCommand<T>(
@@ -25,7 +25,7 @@ export function asCommand<T>(
     } catch (error) {
       return err(error instanceof PhraseError ? error.phrase : failureText(error, [], false)[0]!);
     } finally {
-      closeSessions();
+      closeSessions(currentCommand());
     }
   });
 }
@@ -34,7 +34,7 @@ export function asCommand<T>(
 export async function runUnseen(words: readonly string[], language = 'en', place?: Place): Promise<string> {
   const [name, ...argv] = words;
   const { folder, environment } = place ?? currentCommand();
-  const state = innerCommandState({ folder, environment, ownsProcess: false });
+  const state = innerInvocation({ folder, environment, ownsProcess: false });
   const { texts, exitCode } = await runCaptured(state, { name: name!, argv, input: new Uint8Array(), language });
   const messages = texts
     .filter(({ stream }) => stream === 2)

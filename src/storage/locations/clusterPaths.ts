@@ -7,7 +7,7 @@ import { replaceText } from '../../host/files/wholeText';
 import { fileSystem } from '../../host/host';
 import type { SystemError } from '../../host/interfaces/files';
 import { basename, dirname, join } from '../../host/paths';
-import { absolutePath, commandListener, currentCommand } from '../../host/process/commandState';
+import { absolutePath, ambientVariable, commandListener } from '../../host/process/commandState';
 import { pathExists } from '../store/clusterFile';
 
 /**
@@ -64,7 +64,7 @@ export function clusterHome(): string {
 /** Like `clusterHome`, but it ignores an open link. */
 export function baseHome(): string {
   const initFolder = initHome();
-  if (currentCommand().environment.KAFKA_LAB_HOME) return initFolder;
+  if (ambientVariable('KAFKA_LAB_HOME')) return initFolder;
   for (let folder = dirname(initFolder); ; folder = dirname(folder)) {
     const home = join(folder, homeFolderName);
     if (mayExist(clusterFileIn(home)) || activeLab(home) !== undefined || activeLink(home) !== undefined) return home;
@@ -200,8 +200,7 @@ function activeClusterIn(home: string): string {
 
 /** Where `kafka-lab init` creates a cluster. */
 function initHome(): string {
-  const { KAFKA_LAB_HOME } = currentCommand().environment;
-  return absolutePath(KAFKA_LAB_HOME ? KAFKA_LAB_HOME : homeFolderName);
+  return absolutePath(ambientVariable('KAFKA_LAB_HOME') || homeFolderName);
 }
 
 /** False if the file certainly does not exist. If `stat` fails for another reason, opening the file reports it. */
@@ -215,7 +214,7 @@ function mayExist(path: string): boolean {
 
 /** The home that commands use only because they have found it in a parent folder. */
 export function homeOfParentFolder(): string | undefined {
-  if (currentCommand().environment.KAFKA_LAB_HOME) return undefined;
+  if (ambientVariable('KAFKA_LAB_HOME')) return undefined;
   // The command itself reports a working directory that was deleted.
   return unlessFailed(() => {
     const home = baseHome();

@@ -4,7 +4,7 @@ import { unlessFailed } from '../../base/unlessFailed';
 import { replaceText } from '../../host/files/wholeText';
 import { currentHost, fileSystem } from '../../host/host';
 import { dirname, join } from '../../host/paths';
-import { currentCommand } from '../../host/process/commandState';
+import { ambientVariable } from '../../host/process/commandState';
 import { clusterFileIn, homeFolderName, labsFolderName } from './clusterPaths';
 
 const maxRecentFolders = 10;
@@ -12,9 +12,9 @@ const maxRecentFolders = 10;
 /** The user's folder for kafka-lab (XDG base directory specification, or LOCALAPPDATA on Windows). */
 export function userFolder(): string {
   const { user, paths } = currentHost();
-  const { XDG_DATA_HOME = '' } = currentCommand().environment;
+  const dataHome = ambientVariable('XDG_DATA_HOME') ?? '';
   // The specification says to ignore a relative path.
-  if (paths.isAbsolute(XDG_DATA_HOME)) return join(XDG_DATA_HOME, 'kafka-lab');
+  if (paths.isAbsolute(dataHome)) return join(dataHome, 'kafka-lab');
   return join(user.dataFolder || join(user.homeFolder, '.local', 'share'), 'kafka-lab');
 }
 
@@ -37,7 +37,7 @@ const hasLabs = (folder: string): boolean => fileSystem().exists(join(folder, ho
  */
 export function withRecentFolders(message: Message, isBrief = false): Message {
   // With this variable, the working directory selects no cluster, so `cd` would not help.
-  if (currentCommand().environment.KAFKA_LAB_HOME) return message;
+  if (ambientVariable('KAFKA_LAB_HOME')) return message;
   const folders = recentFolders();
   const [lastCluster, ...otherClusters] = folders.filter(hasCluster);
   const [lastLab, ...otherLabs] = folders.filter(hasLabs);
@@ -63,7 +63,7 @@ export function withRecentFolders(message: Message, isBrief = false): Message {
  * @param findHome returns the path of `.kafka-lab`, or undefined if there is no cluster
  */
 export function rememberCluster(findHome: () => string | undefined): void {
-  if (currentCommand().environment.KAFKA_LAB_HOME) return;
+  if (ambientVariable('KAFKA_LAB_HOME')) return;
   // An error does not matter, because the list only helps to find clusters.
   unlessFailed(() => {
     const home = findHome();

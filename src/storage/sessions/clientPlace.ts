@@ -1,5 +1,5 @@
 import { TranslatedCommandError } from '../../base/text/translatedCommandError';
-import { currentCommand } from '../../host/process/commandState';
+import { ambientVariable } from '../../host/process/commandState';
 import { type ClientLocation, type ClientPlace, clientPlaces, parseClientLocation } from '../../sim/model/addresses';
 
 /**
@@ -9,7 +9,7 @@ import { type ClientLocation, type ClientPlace, clientPlaces, parseClientLocatio
  * @throws TranslatedCommandError if KAFKA_LAB_FROM is invalid. This error ends the command with a one-line message.
  */
 export function clientLocation(): ClientLocation {
-  const placeName = currentCommand().environment.KAFKA_LAB_FROM || 'here';
+  const placeName = ambientVariable('KAFKA_LAB_FROM') || 'here';
   const place = parseClientLocation(placeName);
   if (!place)
     throw new TranslatedCommandError([

@@ -1,5 +1,6 @@
 import type { ProfileId } from '../../base/profiles/profile';
 import type { Waiting } from '../../base/waiting';
+import type { Invocation } from '../../host/interfaces/processes';
 import { pollUntil } from '../../host/process/pollUntil';
 import type { ClusterHost } from '../../sim/broker/host';
 import type { Cause } from '../../sim/model/causes';
@@ -56,6 +57,11 @@ export class ClusterSession implements ClusterHost {
       store.close();
       throw error;
     }
+  }
+
+  /** That of the command that has opened the session, or else that of the process. */
+  get invocation(): Invocation {
+    return this.transactions.invocation;
   }
 
   get committed(): ChangeCounts {
@@ -118,7 +124,9 @@ export class ClusterSession implements ClusterHost {
 
   /** Only producers and the clock's commands need this code. */
   get waitingWriters(): WaitingWriters {
-    this.ownWaitingWriters ??= new WaitingWriters(this.store, (name) => this.changeMeta(name, () => undefined));
+    this.ownWaitingWriters ??= new WaitingWriters(this.store, this.invocation, (name) =>
+      this.changeMeta(name, () => undefined),
+    );
     return this.ownWaitingWriters;
   }
 

@@ -1,8 +1,8 @@
 import { concatBytes, toBytes } from '../../base/bytes';
 import { contentOf } from '../../base/content';
+import type { Deadline } from '../../base/deadline';
 import { storedFile, storedInput } from '../../base/secrets/storedFiles';
 import { storedWords } from '../../base/secrets/storedWords';
-import { currentCommand } from '../../host/process/commandState';
 import type { InputChunk, Streams } from '../../host/terminal/streams';
 import type { ClusterStore } from '../../sim/model/store';
 import { maxStretchesSize, type StoredStretch, stretchesMetaName, stretchTotals, tooManyStretches } from './stretches';
@@ -56,7 +56,6 @@ class Draft {
  * cluster anyway, so a command that only reads leaves nothing.
  */
 export class CommandRecorder {
-  private readonly deadline = currentCommand().timeLimit?.deadline;
   private draft = new Draft(true);
   private unstored: Draft[] = [];
   private readSize = 0;
@@ -74,7 +73,11 @@ export class CommandRecorder {
 
   constructor(
     private readonly words: readonly string[],
-    private readonly place: { readonly from?: string | undefined; readonly isTerminal?: () => boolean } = {},
+    private readonly place: {
+      readonly from?: string | undefined;
+      readonly isTerminal?: () => boolean;
+      readonly deadline?: Deadline | undefined;
+    } = {},
   ) {}
 
   /** The same streams, but this recorder sees their input. */
@@ -146,7 +149,7 @@ export class CommandRecorder {
     // The stretch's row lacks the input that came after its last change.
     if (this.draft.row && this.draft.input.length > this.storedChunks) this.continueInNewStretch();
     const { draft } = this;
-    if (draft.hasNews || this.isPaced || this.deadline) this.quietPolls = 0;
+    if (draft.hasNews || this.isPaced || this.place.deadline) this.quietPolls = 0;
     const isNeeded = draft.row === undefined && this.quietPolls < pollsToReact;
     const willBeStored = isNeeded && (this.unstored.length < maxUnstoredStretches || draft.input.length > 0);
     if (willBeStored && !this.unstored.at(-1)?.absorb(draft)) this.unstored.push(draft);
@@ -232,7 +235,7 @@ export class CommandRecorder {
             ...(from && { from }),
             ...(isTerminal?.() && { terminal: true }),
             ...(this.isPaced && { paced: true }),
-            ...(this.deadline && { deadline: this.deadline }),
+            ...(this.place.deadline && { deadline: this.place.deadline }),
             ...(!isEarlier && { random: this.firstRandom }),
           }
         : { of: this.firstStretchId ?? -1 }),

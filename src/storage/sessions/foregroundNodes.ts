@@ -2,8 +2,8 @@ import { unlessFailed } from '../../base/unlessFailed';
 import { useAndClose } from '../../base/useAndClose';
 import { isUnseenWriter, ownWriterId, writerIdPattern } from '../../host/files/writerId';
 import { currentHost, fileSystem } from '../../host/host';
+import type { Invocation } from '../../host/interfaces/processes';
 import { dirname, join } from '../../host/paths';
-import { currentCommand } from '../../host/process/commandState';
 import { wallClock } from '../../host/process/wallClock';
 import { killNode, pauseNode, resumeNode } from '../../sim/cluster/nodes';
 import { processAfter, setZooKeeperProcess } from '../../sim/cluster/zookeeper/process';
@@ -50,12 +50,12 @@ const ownFile = (clusterPath: string, id: ServerId): string =>
   join(foregroundFolderOf(clusterPath), `${id}-${ownWriterId()}.json`);
 
 /** Ties a node to the current command's process. Returns a function that unties it. */
-export function tieToProcess(clusterPath: string, node: ForegroundNode): () => void {
+export function tieToProcess(invocation: Invocation, clusterPath: string, node: ForegroundNode): () => void {
   const file = ownFile(clusterPath, node.id);
   // Without the file, the node survives `kill -9`.
   unlessFailed(() => {
     fileSystem().makeFolder(foregroundFolderOf(clusterPath), { recursive: true, mode: 0o755 });
-    fileSystem().write(file, JSON.stringify({ ...node, identity: currentCommand().identity }));
+    fileSystem().write(file, JSON.stringify({ ...node, identity: invocation.identity }));
   });
   return () => remove(file);
 }

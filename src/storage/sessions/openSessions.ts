@@ -1,11 +1,10 @@
-import { setDefaultZone } from '../../base/jvm/timeZone';
 import { ClusterFileError, damagedFileError } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
 import { fileSystem } from '../../host/host';
-import type { CommandState } from '../../host/interfaces/processes';
-import { currentCommand } from '../../host/process/commandState';
+import type { Invocation } from '../../host/interfaces/processes';
+import { useTimeZone } from '../../host/process/commandState';
 import { wallClock } from '../../host/process/wallClock';
-import type { Output } from '../../host/terminal/output';
+import type { RunningCommand } from '../../host/terminal/streams';
 import { foregroundFolderOf, homeOf } from '../locations/clusterPaths';
 import { requireCluster } from '../store/clusterFile';
 import { releaseKeptFiles } from '../store/connection';
@@ -16,22 +15,23 @@ import { CommandRecorder } from './commandRecorder';
 import { followScripts } from './foregroundNodes';
 import type { ReplayControl } from './replayControl';
 import { scriptOf } from './scriptOfCommand';
+import type { WaitState } from './waits';
 
 /** The open sessions of all commands in this process. */
-const openFiles = new Map<ClusterSession, { readonly path: string; readonly command: CommandState }>();
+const openFiles = new Map<ClusterSession, { readonly path: string; readonly command: Invocation }>();
 
-/** A command prints times in the zone of the cluster that it has opened. */
-const timeZones = new WeakMap<CommandState, string>();
-
-const heldFiles = new WeakMap<CommandState, HeldFile>();
+const heldFiles = new WeakMap<Invocation, HeldFile>();
 
 /**
- * Runs an action in which all sessions of the current command on this file share one transaction of SQLite. Their
+ * Runs an action in which all sessions of a command on this file share one transaction of SQLite. Their
  * changes are discarded unless the action calls `commit`, as its last use of the file. It must not wait in real time.
  * @throws ClusterFileError
  */
-export async function withHeldFile<T>(path: string, action: (commit: () => void) => Promise<T>): Promise<T> {
-  const command = currentCommand();
+export async function withHeldFile<T>(
+  command: Invocation,
+  path: string,
+  action: (commit: () => void) => Promise<T>,
+): Promise<T> {
   const outer = heldFiles.get(command);
   checkFile(path, command);
   const file = new HeldFile(path);
@@ -45,18 +45,21 @@ export async function withHeldFile<T>(path: string, action: (commit: () => void)
   }
 }
 
-/** Lets a command that runs inside the current one use the file of `withHeldFile`. */
-export function shareHeldFile(inner: CommandState): void {
-  const file = heldFiles.get(currentCommand());
+/** Lets a command that runs inside another one use the file of `withHeldFile`. */
+export function shareHeldFile(command: Invocation, inner: Invocation): void {
+  const file = heldFiles.get(command);
   if (file) heldFiles.set(inner, file);
 }
 
-const recorders = new WeakMap<CommandState, CommandRecorder>();
-const replays = new WeakMap<CommandState, ReplayControl>();
+const recorders = new WeakMap<Invocation, CommandRecorder>();
+const replays = new WeakMap<Invocation, ReplayControl>();
 
 /** Records the stretches of the command that `action` runs. Commands that run inside it get their own recorders. */
-export async function withRecorder<T>(recorder: CommandRecorder, action: () => Promise<T>): Promise<T> {
-  const command = currentCommand();
+export async function withRecorder<T>(
+  command: Invocation,
+  recorder: CommandRecorder,
+  action: () => Promise<T>,
+): Promise<T> {
   const outer = recorders.get(command);
   recorders.set(command, recorder);
   try {
@@ -67,57 +70,64 @@ export async function withRecorder<T>(recorder: CommandRecorder, action: () => P
   }
 }
 
-/** The recorder that `withRecorder` has given to the current command. */
-export function currentRecorder(): CommandRecorder | undefined {
-  return recorders.get(currentCommand());
+/** The recorder that `withRecorder` has given to the command. */
+export function recorderOf(command: Invocation): CommandRecorder | undefined {
+  return recorders.get(command);
 }
 
 /** Marks a command as one of a link. Its sessions do not use the real time. */
-export function useReplayControl(command: CommandState, control: ReplayControl): void {
+export function useReplayControl(command: Invocation, control: ReplayControl): void {
   replays.set(command, control);
 }
 
-export function currentReplay(): ReplayControl | undefined {
-  return replays.get(currentCommand());
+export function replayOf(command: Invocation): ReplayControl | undefined {
+  return replays.get(command);
 }
 
-/** Whether the current command is one of a link. It must not start programs. */
-export function isReplayed(): boolean {
-  return replays.has(currentCommand());
+/** Whether the command is one of a link. It must not start programs. */
+export function isReplayed(command: Invocation): boolean {
+  return replays.has(command);
 }
 
-/** The sessions that the current command has open. */
-export function openSessions(): readonly ClusterSession[] {
-  const current = currentCommand();
-  return [...openFiles].filter(([, { command }]) => command === current).map(([session]) => session);
+/** The sessions that the command has open. */
+export function openSessions(command: Invocation): readonly ClusterSession[] {
+  return [...openFiles].filter(([, file]) => file.command === command).map(([session]) => session);
+}
+
+/** Who opens a session. */
+export interface SessionOwner extends RunningCommand {
+  /** Without it, no wait takes real time. */
+  readonly waitState?: WaitState;
 }
 
 /**
- * Opens a cluster's file for the current command, and switches that command to the cluster's time zone.
+ * Opens a cluster's file for a command, and switches that command to the cluster's time zone.
  * @param words the command line as typed; undefined if `kafka-lab undo` should ignore the command
  */
-export function openSession(path: string, output: Output, words?: readonly string[]): ClusterSession {
-  const command = currentCommand();
+export function openSession(path: string, owner: SessionOwner, words?: readonly string[]): ClusterSession {
+  const { invocation: command, output, waitState } = owner;
   const heldFile = heldFiles.get(command)?.path === path ? heldFiles.get(command) : undefined;
   if (!heldFile) checkFile(path, command);
   try {
-    followForegroundScripts(path, output);
+    followForegroundScripts(path, owner);
     const store = heldFile?.openStore() ?? openStore(path);
     const hooks = {
-      recorder: words && (recorders.get(command) ?? new CommandRecorder(words)),
+      invocation: command,
+      waitState,
+      recorder:
+        words && (recorders.get(command) ?? new CommandRecorder(words, { deadline: command.timeLimit?.deadline })),
       replay: replays.get(command),
       // A trial on a copy has no words, and takes none of the command's time.
       timeLimit: words && command.timeLimit,
       // No other command can use a held file.
       script: words && !heldFile ? () => scriptOf(command, session, output) : undefined,
       flush: () => output.flush(),
-      pause: words && !heldFile && !command.isInner ? command.pauseForWait : undefined,
+      pause: words && !heldFile && !command.isInner ? waitState?.pause : undefined,
     };
     const session: ClusterSession = new ClusterSession(store, wallClock, output.printMessage, words, hooks);
     openFiles.set(session, { path, command });
     const zone = session.view.meta('timeZone');
-    if (zone !== undefined) timeZones.set(command, zone);
-    setDefaultZone(() => timeZones.get(currentCommand()));
+    if (zone !== undefined) useTimeZone(zone);
     return session;
   } catch (error) {
     // An error that is not a ClusterFileError means that the file lacks data that every cluster has.
@@ -126,27 +136,29 @@ export function openSession(path: string, output: Output, words?: readonly strin
 }
 
 /** Gives the nodes of scripts in the foreground the state of their processes. A long command repeats this. */
-export function followForegroundScripts(path: string, output: Output): void {
-  const command = currentCommand();
+export function followForegroundScripts(path: string, { invocation: command, output }: RunningCommand): void {
   if (heldFiles.get(command)?.path === path || replays.has(command)) return;
   if (!fileSystem().exists(foregroundFolderOf(path))) return;
   followScripts(path, (words, untilMs) => {
     const store = openStore(path);
     const clock = () => Math.min(wallClock(), Math.max(untilMs, Number(store.view.meta('wallMs'))));
-    return new ClusterSession(store, clock, output.printMessage, words, { recorder: new CommandRecorder(words) });
+    return new ClusterSession(store, clock, output.printMessage, words, {
+      invocation: command,
+      recorder: new CommandRecorder(words),
+    });
   });
 }
 
 /** The first open session has already passed these checks. */
-function checkFile(path: string, command: CommandState): void {
+function checkFile(path: string, command: Invocation): void {
   if ([...openFiles.values()].some((each) => each.path === path || each.command === command)) return;
   requireTrusted(path, homeOf(path));
   requireCluster(path);
 }
 
 /** Runs `action` on a cluster's file, and closes the file afterwards. */
-export function withSession<T>(path: string, output: Output, action: (session: ClusterSession) => T): T {
-  const session = openSession(path, output);
+export function withSession<T>(path: string, owner: SessionOwner, action: (session: ClusterSession) => T): T {
+  const session = openSession(path, owner);
   try {
     return action(session);
   } finally {
@@ -155,16 +167,16 @@ export function withSession<T>(path: string, output: Output, action: (session: C
 }
 
 /**
- * Closes the current command's sessions, and returns it to the user's time zone. When the last session on a cluster's
+ * Closes a command's sessions, and returns it to the user's time zone. When the last session on a cluster's
  * file closes, SQLite moves the content of its write-ahead log into that file.
  */
-export function closeSessions(): void {
-  for (const session of openSessions()) close(session);
-  timeZones.delete(currentCommand());
+export function closeSessions(command: Invocation): void {
+  for (const session of openSessions(command)) close(session);
+  useTimeZone(undefined);
 }
 
 /** Closes the sessions of commands that are being killed. Their next use of a session throws. */
-export function closeSessionsOf(isKilled: (command: CommandState, path: string) => boolean): void {
+export function closeSessionsOf(isKilled: (command: Invocation, path: string) => boolean): void {
   for (const [session, { command, path }] of openFiles) {
     if (!isKilled(command, path)) continue;
     // The killed command must lose its connection, so no later command may get it.

@@ -1,6 +1,5 @@
 import { awaited, optionalWait, type Waiting } from '../../base/waiting';
 import type { ScriptWaits } from '../../host/interfaces/processes';
-import { currentCommand } from '../../host/process/commandState';
 import type { ClusterStore } from '../../sim/model/store';
 import type { CommandRecorder } from './commandRecorder';
 import type { RecordedJobs } from './replayControl';
@@ -39,6 +38,7 @@ export class LiveJobs implements OtherJobs {
   constructor(
     private readonly cluster: SharedCluster,
     private readonly script: ScriptWaits,
+    private readonly waitState: { readonly isSignalled: boolean },
     private readonly recorder: CommandRecorder | undefined,
     private readonly flush: (() => void) | undefined,
   ) {}
@@ -52,7 +52,7 @@ export class LiveJobs implements OtherJobs {
     // The reader of a pipe must get the output at the time at which it was printed.
     if (sleep || script.turns) this.flush?.();
     const [atMs, before] = [cluster.currentTimeMs, this.workOfCommands];
-    const { isSignalled = false } = currentCommand();
+    const { isSignalled } = this.waitState;
     const signal = sleep && (yield* optionalWait(() => script.sleep(sleep.ms, sleep.isWoken, isSignalled)));
     const others = signal ? undefined : yield* optionalWait(() => script.letOthersWork(isSignalled));
     const { wakingMs = forever, ids = '' } = others ?? {};

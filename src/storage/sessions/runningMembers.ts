@@ -1,5 +1,5 @@
 import { currentHost } from '../../host/host';
-import { currentCommand } from '../../host/process/commandState';
+import type { Invocation } from '../../host/interfaces/processes';
 import { wallClock } from '../../host/process/wallClock';
 import { coordinatorPartitionOf } from '../../sim/coordinators/internalTopics';
 import { isOpenToClients } from '../../sim/model/linkedNodes';
@@ -22,7 +22,10 @@ interface ConnectedMember {
 export class RunningMembers {
   private readonly ownMembers = new Set<string>();
 
-  constructor(private readonly store: ClusterStore) {}
+  constructor(
+    private readonly store: ClusterStore,
+    private readonly invocation: Invocation,
+  ) {}
 
   /** Adds a member of this process, or removes it if `isActive` is false. */
   trackMember(memberId: string, isActive: boolean): void {
@@ -61,7 +64,7 @@ export class RunningMembers {
 
   /** Stores the member of a client of this process's server. Undefined removes it. */
   storeConnectedMember(memberId: string, member: ConnectedMember | undefined): void {
-    const json = member && JSON.stringify({ ...member, server: currentCommand().identity });
+    const json = member && JSON.stringify({ ...member, server: this.invocation.identity });
     this.store.setMeta(connectedKeyOf(memberId), json);
   }
 
@@ -78,15 +81,15 @@ export class RunningMembers {
   get otherProcesses(): readonly string[] {
     const identities = this.store.metaValuesWithPrefix(metaKeyOf(''));
     return identities.filter(
-      (identity) => identity !== currentCommand().identity && currentHost().processes.isRunning(identity),
+      (identity) => identity !== this.invocation.identity && currentHost().processes.isRunning(identity),
     );
   }
 
   /** Stores this process's members for other processes, which may move the clock while this one sleeps. */
   storeOwnMembers(): void {
     for (const memberId of this.ownMembers)
-      if (this.store.view.meta(metaKeyOf(memberId)) !== currentCommand().identity)
-        this.store.setMeta(metaKeyOf(memberId), currentCommand().identity);
+      if (this.store.view.meta(metaKeyOf(memberId)) !== this.invocation.identity)
+        this.store.setMeta(metaKeyOf(memberId), this.invocation.identity);
   }
 }
 

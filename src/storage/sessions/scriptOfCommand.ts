@@ -1,12 +1,12 @@
 import { realTimeNote } from '../../base/text/realTimeNote';
 import { currentHost } from '../../host/host';
-import type { CommandState, ScriptWaits } from '../../host/interfaces/processes';
+import type { Invocation, ScriptWaits } from '../../host/interfaces/processes';
 import { localeLanguage } from '../../host/process/commandState';
 import type { Output } from '../../host/terminal/output';
 import type { ClusterSession } from './clusterSession';
 
 /** The script of a command, in our own shell or in a real one. Undefined if its `sleep` takes real time. */
-export function scriptOf(command: CommandState, session: ClusterSession, output: Output): ScriptWaits | undefined {
+export function scriptOf(command: Invocation, session: ClusterSession, output: Output): ScriptWaits | undefined {
   const inOwnShell = command.script?.();
   if (inOwnShell || command.isInner || session.clock().mode === 'live') return inOwnShell;
   const { processes } = currentHost();

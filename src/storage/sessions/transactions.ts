@@ -1,3 +1,5 @@
+import { currentHost } from '../../host/host';
+import type { Invocation } from '../../host/interfaces/processes';
 import type { Cause } from '../../sim/model/causes';
 import type { ClusterStore, UndoRedoResult } from '../../sim/model/store';
 import type { StoredCluster } from '../../sim/model/storedCluster';
@@ -33,6 +35,7 @@ export class Transactions {
   isPolling = false;
   /** The command does routine work, such as a heartbeat, which `undo` ignores. */
   isRoutine = false;
+  readonly invocation: Invocation;
   readonly changes: FileChanges;
   readonly runningMembers: RunningMembers;
   readonly time: SessionTime;
@@ -50,7 +53,8 @@ export class Transactions {
     private readonly hooks: SessionHooks,
   ) {
     this.view = store.view;
-    this.runningMembers = new RunningMembers(store);
+    this.invocation = hooks.invocation ?? currentHost().processes.ownCommand;
+    this.runningMembers = new RunningMembers(store, this.invocation);
     this.ownTime = new OwnTime(store);
     this.changes = new FileChanges(store);
     this.time = new SessionTime(store, wallClock, warn, hooks.replay);

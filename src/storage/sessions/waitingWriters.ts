@@ -1,5 +1,5 @@
 import { currentHost } from '../../host/host';
-import { currentCommand } from '../../host/process/commandState';
+import type { Invocation } from '../../host/interfaces/processes';
 import type { ClusterStore } from '../../sim/model/store';
 
 /** A writer's row in the table `meta` has this prefix, and then the identity of its process. */
@@ -18,12 +18,13 @@ export class WaitingWriters {
   /** @param removeRow does that in a transaction, so that a link repeats the end of a wait */
   constructor(
     private readonly store: ClusterStore,
+    private readonly invocation: Invocation,
     private readonly removeRow: (name: string) => void,
   ) {}
 
   /** Stores whether this command has unfinished records. */
   noteOwn(isWaiting: boolean): void {
-    const writer: WaitingWriter = { identity: currentCommand().identity, workedMs: this.store.view.nowMs };
+    const writer: WaitingWriter = { identity: this.invocation.identity, workedMs: this.store.view.nowMs };
     const json = isWaiting ? JSON.stringify(writer) : undefined;
     if (json === this.ownJson) return;
     if (isWaiting) this.store.setMeta(metaPrefix + writer.identity, json);

@@ -1,8 +1,7 @@
 import { caughtSignal, DeadlineReached, type TimeLimit } from '../../base/deadline';
 import { hasOldEffect } from '../../base/oldEffects';
 import { awaited, optionalWait, type Waiting } from '../../base/waiting';
-import type { CommandState, ScriptTurns, ScriptWaits } from '../../host/interfaces/processes';
-import { currentCommand } from '../../host/process/commandState';
+import type { Invocation, ScriptTurns, ScriptWaits } from '../../host/interfaces/processes';
 import type { ClockWaits } from '../../sim/model/clockWaits';
 import type { ClusterView } from '../../sim/model/turn';
 import type { CommandRecorder } from './commandRecorder';
@@ -13,8 +12,19 @@ import type { ReplayControl } from './replayControl';
 // waking of another job of the script. After that job has run, the wait goes on. A wait moves the clock, except in a
 // script on a live clock. There it takes real time.
 
+/** What the waits of a command share. It may close its session, and wait again in another one. */
+export interface WaitState {
+  /** The command cleans up after a signal, so its waits must not end for that signal again. */
+  isSignalled: boolean;
+  /** Shows the output so far, and sleeps like the invocation's `sleep`. Waits on a live clock use it. */
+  readonly pause?: (ms: number, isWoken: () => boolean) => Promise<number | undefined>;
+}
+
 /** What follows a command, for `kafka-lab share`, `kafka-lab open`, `timeout` and its script. */
 export interface SessionHooks {
+  /** Undefined for a file that no command uses yet, such as a copy. */
+  readonly invocation?: Invocation;
+  readonly waitState?: WaitState | undefined;
   readonly recorder?: CommandRecorder | undefined;
   readonly replay?: ReplayControl | undefined;
   readonly timeLimit?: TimeLimit | undefined;
@@ -22,7 +32,7 @@ export interface SessionHooks {
   readonly script?: (() => ScriptWaits | undefined) | undefined;
   readonly flush?: () => void;
   /** Sleeps in real time. Undefined if the command must skip its waits, as in a test or a trial. */
-  readonly pause?: CommandState['pauseForWait'];
+  readonly pause?: WaitState['pause'] | undefined;
 }
 
 /** The part of `ClusterSession` that the waits use. Each move of the clock is one transaction. */
@@ -44,6 +54,7 @@ const forever = Number.POSITIVE_INFINITY;
 /** All waits of one command for the cluster's clock. */
 export class Waits implements ClockWaits {
   private readonly script: ScriptWaits | undefined;
+  private readonly state: WaitState;
   private otherJobs: OtherJobs | undefined;
   /** Whether a wait on a live clock takes real time. Undefined until the first one has asked for the caller. */
   private prefersRealTime: boolean | undefined;
@@ -53,11 +64,12 @@ export class Waits implements ClockWaits {
     private readonly hooks: SessionHooks,
   ) {
     this.script = hooks.script?.();
+    this.state = hooks.waitState ?? { isSignalled: false };
   }
 
   /** Defined while the commands of the script work one at a time. */
   get turns(): ScriptTurns | undefined {
-    const turns = this.hooks.replay || currentCommand().takesNoTurns ? undefined : this.script?.turns;
+    const turns = this.hooks.replay || this.hooks.invocation?.takesNoTurns ? undefined : this.script?.turns;
     return turns && !this.isLive ? turns : undefined;
   }
 
@@ -68,7 +80,7 @@ export class Waits implements ClockWaits {
     if (replay) return replay.hasMark('realTime');
     // Real time runs no stepwise fetch, so a write that waits for one would never get its answer.
     const isStepwise = () => this.clock.store.view.faults().some(({ kind }) => kind === 'stepwise');
-    this.prefersRealTime ??= currentCommand().caller?.() === 'script' && !isStepwise();
+    this.prefersRealTime ??= this.hooks.invocation?.caller?.() === 'script' && !isStepwise();
     return this.prefersRealTime;
   }
 
@@ -224,7 +236,7 @@ export class Waits implements ClockWaits {
     const result = yield* this.otherJobs.giveWay(sleep);
     if ('wakingMs' in result) return result.wakingMs;
     const { signal } = result;
-    currentCommand().isSignalled = true;
+    this.state.isSignalled = true;
     this.hooks.recorder?.noteSignal(signal);
     throw this.endBySignal(signal);
   }
@@ -233,7 +245,9 @@ export class Waits implements ClockWaits {
     const { clock, script } = this;
     const { replay, recorder, flush } = this.hooks;
     if (replay) return replay.otherJobs && new ReplayedJobs(clock, replay.otherJobs, recorder);
-    return script && !currentCommand().isSleepOfScript ? new LiveJobs(clock, script, recorder, flush) : undefined;
+    return script && !this.hooks.invocation?.isSleepOfScript
+      ? new LiveJobs(clock, script, this.state, recorder, flush)
+      : undefined;
   }
 
   private reachDeadline(): DeadlineReached {

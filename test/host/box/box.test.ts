@@ -7,7 +7,7 @@ import { Box } from '../../../src/host/box/box';
 import { readFileFromDisk } from '../../../src/host/files/wholeText';
 import { currentHost, fileSystem } from '../../../src/host/host';
 import { createHttpServer, createTcpServer, loadKafkaLibrary } from '../../../src/host/node/sockets';
-import { currentCommand, innerCommandState, runWithState } from '../../../src/host/process/commandState';
+import { currentCommand, innerInvocation, runWithInvocation } from '../../../src/host/process/commandState';
 
 let top: string;
 let box: Box;
@@ -115,7 +115,7 @@ test('the box cannot replace its own folder, open it to other users, change the 
 test('a command that starts in the box stays there, also with a new state and after a wait', async () => {
   const secret = at('user/secret');
   await box.run(() =>
-    runWithState(innerCommandState({ folder: top, environment: {}, ownsProcess: false }), async () => {
+    runWithInvocation(innerInvocation({ folder: top, environment: {}, ownsProcess: false }), async () => {
       await new Promise((resolve) => setTimeout(resolve));
       expect(() => readFileFromDisk(secret)).toThrow(/EACCES/);
       expect(() => currentPlatform().files.readText(secret)).toThrow(/EACCES/);

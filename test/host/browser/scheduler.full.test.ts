@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { giveWay, ProcessInterrupted, runProcess } from '../../../src/host/browser/scheduler';
 import { currentHost } from '../../../src/host/host';
-import { currentCommand, runWithState } from '../../../src/host/process/commandState';
+import { currentCommand, runWithInvocation } from '../../../src/host/process/commandState';
 import { run, StartedCommand, useBrowserHost } from './hostInNode';
 
 beforeEach(useBrowserHost);
@@ -26,7 +26,7 @@ describe('a process', () => {
     let continueFirst = (): void => undefined;
     const first = runProcess(at('/first'), async () => {
       await new Promise((resolve) => setTimeout(resolve, 5));
-      await runWithState({ ...currentCommand(), folder: '/inner' }, async () => {
+      await runWithInvocation({ ...currentCommand(), folder: '/inner' }, async () => {
         note();
         await giveWay(new Promise<void>((resolve) => (continueFirst = resolve)));
         note();

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { splitShellWords } from '../../../src/base/text/typedWords';
 import { batchLine, windowsPrograms } from '../../../src/host/node/shell/installedPrograms';
 import { ConsoleInput } from '../../../src/host/node/terminal/consoleInput';
-import { currentCommand, runWithState } from '../../../src/host/process/commandState';
+import { currentCommand, runWithInvocation } from '../../../src/host/process/commandState';
 import { withTypedPaths } from '../../../src/host/shell/typedPaths';
 import { InputInterrupted } from '../../../src/host/terminal/streams';
 import { newFolder, TestSession } from './testSession';
@@ -36,7 +36,7 @@ describe('the input of a console', () => {
 
   test.each(['\u001a', '\u0004'])('ends at a line that begins with %j', async (key) => {
     const { stream, input } = typed('한글\r\n', `a${key}\r\n`, `${key}\r\n`, 'for the prompt\r\n');
-    await runWithState({ ...currentCommand(), sleep: new TestSession().sleep }, () => input.collect());
+    await runWithInvocation({ ...currentCommand(), sleep: new TestSession().sleep }, () => input.collect());
     expect(Buffer.from(input.takeCollected()).toString()).toBe(`한글\na${key}\n`);
     expect(String(stream.read())).toBe('for the prompt\r\n');
   });
@@ -49,7 +49,9 @@ describe('the input of a console', () => {
   });
 
   test('ends its command after Ctrl-C', async () => {
-    const collecting = runWithState({ ...currentCommand(), sleep: async () => 130 }, () => typed().input.collect());
+    const collecting = runWithInvocation({ ...currentCommand(), sleep: async () => 130 }, () =>
+      typed().input.collect(),
+    );
     await expect(collecting).rejects.toBeInstanceOf(InputInterrupted);
   });
 });

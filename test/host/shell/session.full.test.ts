@@ -7,7 +7,7 @@ import { answerCall } from '../../../src/entry/commands';
 import { currentHost, useHost } from '../../../src/host/host';
 import { ShellEndedError, type StubCall } from '../../../src/host/interfaces/shell';
 import { portableShell } from '../../../src/host/portableShell';
-import { currentCommand, innerCommandState, runWithState } from '../../../src/host/process/commandState';
+import { currentCommand, innerInvocation, runWithInvocation } from '../../../src/host/process/commandState';
 import { hostPath, rootedPath, searchFolders, shellPath } from '../../../src/host/shell/shellPaths';
 import type { Streams } from '../../../src/host/terminal/streams';
 import { newFolder, TestSession } from './testSession';
@@ -130,7 +130,7 @@ test('a job runs between two lines, until kill', async () => {
   const records: string[] = [];
   const folder = newFolder();
   const startProcess = (action: () => Promise<void>) =>
-    void runWithState({ ...currentCommand(), sleep: new TestSession().sleep }, action);
+    void runWithInvocation({ ...currentCommand(), sleep: new TestSession().sleep }, action);
   const shell = new TestSession({ folder, tools: fakeTools(records), startProcess });
   expect((await shell.run('fake-consumer > f &')).output).toMatch(/^\[1\] \d+\n$/);
   records.push('late');
@@ -191,7 +191,7 @@ describe('as the shell of the host', () => {
     const folder = newFolder();
     mkdirSync(join(folder, 'd'));
     const tools = { ...fakeTools(), folder, needsOwnProcess: () => false, streams: new TestSession().streams() };
-    await runWithState(innerCommandState({ folder, environment: {}, ownsProcess: false }), () =>
+    await runWithInvocation(innerInvocation({ folder, environment: {}, ownsProcess: false }), () =>
       portableShell().withPromptShell(tools, async (shell) => {
         await shell.run('export A=$? && cd d', 7);
         expect(currentCommand()).toMatchObject({ folder: join(folder, 'd'), environment: { A: '7' } });

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { runCaptured } from '../../../src/entry/commands';
-import { innerCommandState } from '../../../src/host/process/commandState';
+import { innerInvocation } from '../../../src/host/process/commandState';
 import { loadLimits } from '../../../src/kafka/tools/pacedLoad';
 
 const server = '--bootstrap-server localhost:9092,localhost:9093';
@@ -37,7 +37,7 @@ async function run(line, meanwhile) {
       await run(pending.shift()[1]);
     }
   };
-  const inner = innerCommandState({ folder, environment: { KAFKA_LAB_HOME: folder }, ownsProcess: false });
+  const inner = innerInvocation({ folder, environment: { KAFKA_LAB_HOME: folder }, ownsProcess: false });
   const state = meanwhile ? { ...inner, isInner: undefined, sleep } : inner;
   const { texts, exitCode } = await runCaptured(state, { name, argv, input: new Uint8Array() });
   const printed = (wanted) => texts.map(({ stream, text }) => (stream === wanted ? text : '')).join('');

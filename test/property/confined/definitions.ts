@@ -6,6 +6,7 @@ import { cli } from '../../../src/cli/cli';
 import type { CliContext } from '../../../src/features/common/command/context';
 import { ownCommandNames } from '../../../src/host/shell/commandSearch';
 import { toolNames } from '../../../src/kafka/tools/registry';
+import { plainCommand } from '../../cli/plainCommand';
 import { recordedCommands } from '../../kafka/parsing/recordings';
 import { projectFolder, Sandbox } from '../../process/sandbox';
 
@@ -36,7 +37,7 @@ function addressesFor(flags: string): readonly string[] | undefined {
 export async function ownCommands(): Promise<readonly Definition[]> {
   const parse = vi.spyOn(Command.prototype, 'parseAsync').mockResolvedValue(new Command());
   // `shell` is the command that defines all others.
-  await cli({ argv: ['shell'], language: 'en' } as unknown as CliContext);
+  await cli({ argv: ['shell'], language: 'en', ...plainCommand() } as unknown as CliContext);
   const program = parse.mock.contexts[0] as Command;
   parse.mockRestore();
   const definitionsOf = (command: Command, words: readonly string[]): Definition[] => [

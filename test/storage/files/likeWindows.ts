@@ -10,7 +10,7 @@ import type { FileLock, OpenFile } from '../../../src/host/interfaces/files';
 import { nodeFiles } from '../../../src/host/node/nodeFiles';
 import { withWindowsRules } from '../../../src/host/node/windows/windowsRules';
 import { portableShell } from '../../../src/host/portableShell';
-import { innerCommandState } from '../../../src/host/process/commandState';
+import { innerInvocation } from '../../../src/host/process/commandState';
 import { mustBeChecked } from '../../uncheckedFailures';
 
 /** The host of one test. As on Windows, an open file cannot be removed or replaced, and there are no links. */
@@ -49,7 +49,7 @@ export class LikeWindows {
   /** Runs a command in this process. Spaces separate its words. */
   async run(command: string): Promise<{ readonly output: string; readonly exitCode: number }> {
     const [name, ...argv] = command.split(' ');
-    const state = innerCommandState({ folder: this.folder, environment: {}, ownsProcess: false });
+    const state = innerInvocation({ folder: this.folder, environment: {}, ownsProcess: false });
     const { texts, exitCode } = await runCaptured(state, { name: name!, argv, input: new Uint8Array() });
     return mustBeChecked(command, { output: texts.map(({ text }) => text).join(''), exitCode });
   }

@@ -5,7 +5,7 @@ import { answerCall, runAsProgram, runCaptured } from '../../../src/entry/comman
 import { Sandbox as LabSandbox } from '../../../src/features/course/labs/running/sandbox';
 import { createTestCluster } from '../../../src/features/waysIn/api/testCluster';
 import { currentHost, fileSystem, useHost } from '../../../src/host/host';
-import { innerCommandState, runWithState } from '../../../src/host/process/commandState';
+import { currentCommand, innerInvocation, runWithInvocation } from '../../../src/host/process/commandState';
 import { Output } from '../../../src/host/terminal/output';
 import { closeSessionsOf, openSession, withSession } from '../../../src/storage/sessions/openSessions';
 import { peekAtCluster } from '../../../src/storage/sessions/peekAtCluster';
@@ -62,8 +62,9 @@ type Run = (script: string) => Promise<string>;
 
 const labHost = {
   runCall: answerCall,
+  invocation: currentCommand(),
   readCall,
-  withCluster: (path, action) => withSession(path, output, action),
+  withCluster: (path, action) => withSession(path, { invocation: currentCommand(), output }, action),
   wallClock: Date.now,
   packageFolder: projectFolder,
 };
@@ -214,8 +215,8 @@ describe('a kept file', () => {
 
   test('is taken from a killed command', () => {
     const { other, names } = keptCluster();
-    const killed = innerCommandState({ folder: other.folder, environment: {}, ownsProcess: false });
-    const session = runWithState(killed, () => openSession(other.file, output));
+    const killed = innerInvocation({ folder: other.folder, environment: {}, ownsProcess: false });
+    const session = runWithInvocation(killed, () => openSession(other.file, { invocation: killed, output }));
     closeSessionsOf((command) => command === killed);
     expect(() => session.read(namesIn)).toThrow(/not open/);
     expect(names()).toEqual([]);

@@ -2,7 +2,7 @@ import { unlessThrown } from '../../../base/unlessFailed';
 import { ClusterFileError } from '../../../host/files/fileErrors';
 import { fileSystem } from '../../../host/host';
 import { join } from '../../../host/paths';
-import { currentCommand } from '../../../host/process/commandState';
+import { isMoveOfDrill } from '../../../host/process/commandState';
 import { activeLab, clusterHome, labsFolderName } from '../../../storage/locations/clusterPaths';
 import { drillLabId, hasSitting, runningDrillFile } from '../../../storage/locations/drillFolder';
 import { practiceLabId } from '../../../storage/locations/practiceFolder';
@@ -48,6 +48,6 @@ export function activityIn(home: string): Activity {
 
 /** The activity for the working directory. Commands that need a removed directory report the error themselves. */
 export function currentActivity(): Activity {
-  if (currentCommand().isMoveOfDrill) return moveActivity;
+  if (isMoveOfDrill()) return moveActivity;
   return unlessThrown(ClusterFileError, () => activityIn(clusterHome())) ?? ownActivity;
 }

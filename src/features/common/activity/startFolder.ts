@@ -1,7 +1,7 @@
 import { unlessFailed } from '../../../base/unlessFailed';
 import { currentHost, fileSystem } from '../../../host/host';
 import { basename, dirname, join } from '../../../host/paths';
-import { currentCommand } from '../../../host/process/commandState';
+import { absolutePath, ambientVariable } from '../../../host/process/commandState';
 import { baseHome, clusterHome, homeFolderName, labsFolderName } from '../../../storage/locations/clusterPaths';
 import { userFolder } from '../../../storage/locations/userFolder';
 
@@ -15,18 +15,17 @@ function isInside(path: string, folder: string): boolean {
 
 /** Whether the working directory is in the folder of a lab, where the learner would not find a file later. */
 export function isInLabFolder(): boolean {
-  return isInside(currentCommand().folder, join(clusterHome(), labsFolderName));
+  return isInside(absolutePath('.'), join(clusterHome(), labsFolderName));
 }
 
 /** The working directory. In the folder of a lab, it is the one from which the learner came. */
 export function startFolder(): string {
-  const { folder, environment } = currentCommand();
-  if (!isInLabFolder()) return folder;
+  if (!isInLabFolder()) return absolutePath('.');
   const home = baseHome();
   const besideHome = basename(home) === homeFolderName ? dirname(home) : undefined;
   const isVisible = (path: string | undefined): boolean =>
     path !== undefined && fileSystem().exists(path) && !isInside(path, home) && !isInside(path, userFolder());
   // In the user's own shell, the learner has typed the `cd`.
-  const candidates = [environment[startFolderVariable], besideHome, environment.OLDPWD];
+  const candidates = [ambientVariable(startFolderVariable), besideHome, ambientVariable('OLDPWD')];
   return candidates.find(isVisible) ?? currentHost().user.homeFolder;
 }

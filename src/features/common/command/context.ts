@@ -2,21 +2,29 @@ import type { CommandResult, Problem, ResultNotes } from '../../../base/text/com
 import { english, type Message, PhraseError, type ReplacedSentences } from '../../../base/text/phrase';
 import type { ColourCodes } from '../../../base/text/visible';
 import type { CallReader } from '../../../base/typedCall';
+import type { Invocation } from '../../../host/interfaces/processes';
 import type { ToolCall, ToolResult } from '../../../host/interfaces/shell';
 import type { Key, KeyOptions } from '../../../host/interfaces/terminal';
 import type { ProgressReport } from '../../../host/terminal/progress';
 import type { Streams } from '../../../host/terminal/streams';
 import type { CommandCause } from '../../../sim/model/causes';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
+import type { WaitState } from '../../../storage/sessions/waits';
 
-/** The streams of a running command. Besides its two outputs, it writes the notes for its result. */
+/** The streams of a running command, with all that printing and waiting depend on. */
 export interface CommandStreams extends Streams {
+  readonly invocation: Invocation;
+  /** Besides its two outputs, a command writes the notes for its result. */
   readonly notes: ResultNotes;
+  readonly waitState: WaitState;
+  /** The --lang of the command, for the lines on standard error that have no context. */
+  readonly notices: { language: string | undefined };
 }
 
 /** The input, output and files of a kafka-lab command. Commands use this object, and never `process`. */
 export interface CliContext {
   readonly argv: readonly string[];
+  readonly invocation: Invocation;
   /** Path of the cluster's file. The file may not exist. */
   readonly path: string;
   /**

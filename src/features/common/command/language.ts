@@ -1,10 +1,8 @@
 import { translatorFor } from '../../../base/text/language';
 import { english, type Phrase, type Translator, withSentences } from '../../../base/text/phrase';
 import { unlessFailed } from '../../../base/unlessFailed';
-import { currentCommand } from '../../../host/process/commandState';
-import type { Streams } from '../../../host/terminal/streams';
 import { activityIn, currentActivity } from '../activity/current';
-import type { CliContext } from './context';
+import type { CliContext, CommandStreams } from './context';
 import { withShortWords } from './hints/promptWords';
 import { isAtPrompt } from './hints/shellOffer';
 
@@ -31,24 +29,24 @@ export function userLanguage(context: CliContext): string {
   return (
     context.chosenLanguage ??
     languageOfActivity(context) ??
-    currentCommand().environment.KAFKA_LAB_PROMPT_LANG ??
+    context.invocation.environment.KAFKA_LAB_PROMPT_LANG ??
     context.language ??
     'en'
   );
 }
 
 /** A command that has its own --lang, such as `lab start`, leaves `chosenLanguage` of its context unset. */
-export function useLanguageForNotices(language: string | undefined): void {
-  currentCommand().chosenLanguage = language;
+export function useLanguageForNotices({ streams }: CliContext, language: string | undefined): void {
+  streams.notices.language = language;
 }
 
 /** Translates our own lines on standard error without a context, as in Kafka's tools. A pipe gets English. */
-export function terminalTranslator(streams: Streams): Translator {
+export function terminalTranslator(streams: CommandStreams): Translator {
   if (!streams.isTerminal(2)) return english;
   return (phrase) => {
-    const { chosenLanguage, environment } = currentCommand();
+    const { environment } = streams.invocation;
     const language =
-      chosenLanguage ?? unlessFailed(() => currentActivity().language()) ?? environment.KAFKA_LAB_PROMPT_LANG;
+      streams.notices.language ?? unlessFailed(() => currentActivity().language()) ?? environment.KAFKA_LAB_PROMPT_LANG;
     return translatorFor(language ?? streams.language)(typeof phrase === 'number' ? phrase : withShortWords(phrase));
   };
 }

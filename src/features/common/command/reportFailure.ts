@@ -3,7 +3,6 @@ import { LimitReached } from '../../../base/jvm/limit';
 import { cannotRun, type Problem, undone } from '../../../base/text/commandResult';
 import { type Message, type Phrase, phraseOf, type Translator } from '../../../base/text/phrase';
 import { DiskFullError, NoClusterError } from '../../../host/files/fileErrors';
-import { currentCommand } from '../../../host/process/commandState';
 import { interruptedExitCode, isSignalExitCode } from '../../../host/process/exitCodes';
 import { BrokenPipeError } from '../../../host/terminal/output';
 import { InputInterrupted } from '../../../host/terminal/streams';
@@ -29,13 +28,13 @@ export function reportFailure(error: unknown, streams: CommandStreams, translate
   if (exitCode !== undefined) return exitCode;
   streams.notes.report(problemOf(error));
   if (error instanceof NoClusterError && isTerminal(2)) {
-    const isNamed = currentCommand().environment.KAFKA_LAB_HOME;
+    const isNamed = streams.invocation.environment.KAFKA_LAB_HOME;
     const message = isNamed ? error.phrase : withWayBack(['There is no cluster here. Create one with: kafka-lab init']);
     printOwnMessage(streams, translate(message));
     return 1;
   }
-  const isDebugging = currentCommand().environment.KAFKA_LAB_DEBUG !== undefined;
-  for (const line of failureText(error, openSessions(), isDebugging, phraseInLesson))
+  const isDebugging = streams.invocation.environment.KAFKA_LAB_DEBUG !== undefined;
+  for (const line of failureText(error, openSessions(streams.invocation), isDebugging, phraseInLesson))
     printOwnMessage(streams, translate(isTerminal(2) ? withLabAdvice(line) : line));
   return 1;
 }

@@ -2,8 +2,9 @@ import { shellQuote } from '../../../base/text/shell';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { makeScratchFolderFor } from '../../../host/files/scratchFolder';
 import { currentHost, fileSystem } from '../../../host/host';
+import type { Invocation } from '../../../host/interfaces/processes';
 import { join } from '../../../host/paths';
-import { bashScriptAround, currentCommand } from '../../../host/process/commandState';
+import { bashScriptAround } from '../../../host/process/commandState';
 import { peekAtCluster } from '../../../storage/sessions/peekAtCluster';
 import { type CliContext, CliRefusal } from '../command/context';
 import { printHintLine } from '../command/hints/hint';
@@ -21,7 +22,7 @@ const clockLine = 'eval "$(kafka-lab env --clock)"';
 const homeVariable = 'KAFKA_LAB_CLOCK_HOME';
 
 /** Our own shell has the tools and the clock already. */
-const isInOwnShell = (): boolean => !currentHost().isInstalled || currentCommand().script !== undefined;
+const isInOwnShell = (invocation: Invocation): boolean => !currentHost().isInstalled || invocation.script !== undefined;
 
 const unsupportedShell = (): CliRefusal =>
   new CliRefusal([
@@ -30,7 +31,7 @@ const unsupportedShell = (): CliRefusal =>
 
 /** `kafka-lab env --clock`. Only the shell that runs the lines knows its process, so they call kafka-lab again. */
 export function printClockLines(context: CliContext, shell: EnvShell = 'sh'): void {
-  if (isInOwnShell()) return;
+  if (isInOwnShell(context.invocation)) return;
   requireInstalledTool('env');
   if (usesScripts() || !['sh', 'bash', 'zsh'].includes(shell)) throw unsupportedShell();
   // In a subshell, $$ is the parent's id, and bash 3.2 has no BASHPID.
@@ -45,7 +46,7 @@ export function printClockLines(context: CliContext, shell: EnvShell = 'sh'): vo
 /** Prints the lines that give one running shell the commands of `cluster.env`. */
 export function printClockVariables(context: CliContext, shellId: number): void {
   requireInstalledTool('env');
-  const { PATH = '', KAFKA_LAB_HOME: home = '', [homeVariable]: outerHome = home } = currentCommand().environment;
+  const { PATH = '', KAFKA_LAB_HOME: home = '', [homeVariable]: outerHome = home } = context.invocation.environment;
   const folders = PATH.split(':');
   // A script must wait in turn with its caller, unless it has a cluster of its own.
   const outer = home === outerHome ? folders.find((each) => currentHost().processes.scriptOnPath?.(each)) : undefined;
@@ -54,7 +55,7 @@ export function printClockVariables(context: CliContext, shellId: number): void 
     printCode(context, putFirstInSh(shellQuote(`${writeCommands(shellId)}:${linkFolder(context)}`)));
   } else if (outer !== folders[0]) printCode(context, putFirstInSh(shellQuote(outer)));
   printCode(context, `export ${homeVariable}=${shellQuote(home)}`);
-  const zone = scriptClockIfReadable(context.streams.output)?.timeZone;
+  const zone = scriptClockIfReadable(context.streams)?.timeZone;
   if (zone) printCode(context, `export TZ=${shellQuote(zone)}`);
   // Without TZ, `date` shows the zone of the cluster that the script will create.
   else if (!fileSystem().exists(context.path)) printCode(context, 'unset TZ');
@@ -83,7 +84,7 @@ function writeCommands(shellId: number): string {
 
 /** Names the line after `init --clock script`, if the user's `sleep` does not move that clock yet. */
 export function printClockHint(context: CliContext): void {
-  if (isInOwnShell() || usesScripts() || bashScriptAround()) return;
+  if (isInOwnShell(context.invocation) || usesScripts() || bashScriptAround(context.invocation)) return;
   const text = localized(context, ['to let sleep move this clock in your own script, begin the script with:']);
   printHintLine(context.streams, text, clockLine);
 }

@@ -1,7 +1,8 @@
 import { powerShellQuote } from '../../../base/text/powerShell';
 import { shellQuote, shellText } from '../../../base/text/shell';
+import type { Invocation } from '../../../host/interfaces/processes';
 import { basename, dirname, join } from '../../../host/paths';
-import { absolutePath, currentCommand } from '../../../host/process/commandState';
+import { absolutePath } from '../../../host/process/commandState';
 import { type CliContext, CliRefusal } from '../command/context';
 import { requireInstalledTool } from '../command/installedTool';
 import { localized } from '../command/language';
@@ -18,7 +19,7 @@ export interface EnvOptions {
 }
 
 /** `kafka-lab env` */
-export function printEnv(context: CliContext, { bin, shell = probableEnvShell() }: EnvOptions): void {
+export function printEnv(context: CliContext, { bin, shell = probableEnvShell(context.invocation) }: EnvOptions): void {
   requireInstalledTool('env');
   if (bin === undefined) printLines(context, shell);
   else if (usesScripts()) createWindowsBinFolder(bin, context);
@@ -32,7 +33,7 @@ function printLines(context: CliContext, shell: EnvShell): void {
 }
 
 /** The shell line that puts the commands on the PATH. It works in every folder, however kafka-lab was installed. */
-export function pathCommand(context: CliContext, shell = probableShell()): string {
+export function pathCommand(context: CliContext, shell = probableShell(context.invocation)): string {
   const launcher = launcherOf(context);
   // The user copies this line from the console, so it may contain any letters.
   if (shell === 'powershell')
@@ -63,15 +64,17 @@ function printForUnixShell(context: CliContext, shell: 'bash' | 'zsh' | 'fish'):
 
 function lineForUnix(context: CliContext, addOnce: typeof addOnceInSh): string {
   const folder = linkFolder(context);
-  const isOnPath = currentCommand().environment.PATH?.split(':').includes(folder);
-  return (isOnPath && realToolInFront() ? putFirstInSh : addOnce)(shellQuote(folder));
+  const isOnPath = context.invocation.environment.PATH?.split(':').includes(folder);
+  return (isOnPath && realToolInFront(context.invocation) ? putFirstInSh : addOnce)(shellQuote(folder));
 }
 
 function lineForGitBash(context: CliContext, addOnce: typeof addOnceInSh): string {
   // cygpath writes the drive letter of a path without a colon.
   const folderOf = (shell: PathShell) => `"$(cygpath -u ${shellQuote(join(scriptFolder(context, [shell]), shell))})"`;
   // Git Bash also starts a real tool's batch file.
-  return realToolInFront() ? putFirstInSh(`${folderOf('sh')}:${folderOf('cmd')}`) : addOnce(folderOf('sh'));
+  return realToolInFront(context.invocation)
+    ? putFirstInSh(`${folderOf('sh')}:${folderOf('cmd')}`)
+    : addOnce(folderOf('sh'));
 }
 
 /** Each line is a whole statement, because Invoke-Expression runs the lines of a pipe one by one. */
@@ -93,17 +96,17 @@ function printForPowerShell(context: CliContext): void {
 function printForCmd(context: CliContext): void {
   if (!usesScripts()) throw new CliRefusal(['cmd exists only on Windows. Use --shell sh or --shell powershell']);
   // cmd reads the line in the console's code page, so a folder that needs no other letters is preferred.
-  const isPlain = (folder: string) => /^[ -~]*$/.test(withVariable(folder)) && !/[%^]/.test(folder);
+  const isPlain = (folder: string) => /^[ -~]*$/.test(withVariable(context.invocation, folder)) && !/[%^]/.test(folder);
   const candidates = folderCandidates(context).toSorted((a, b) => Number(isPlain(b)) - Number(isPlain(a)));
   const folder = scriptFolder(context, ['cmd'], candidates);
-  printCode(context, `set "PATH=${withVariable(join(folder, 'cmd'))};%PATH%"`);
+  printCode(context, `set "PATH=${withVariable(context.invocation, join(folder, 'cmd'))};%PATH%"`);
   // Inside the loop of `pathCommand`, cmd would interpret parts of a comment.
   if (context.isInteractive) context.out(localized(context, ['rem Run it with: {0}', pathCommand(context, 'cmd')]));
 }
 
 /** Writes the user's folder as a variable of cmd, because its name often has letters outside ASCII. */
-function withVariable(path: string): string {
-  const { USERPROFILE: home } = currentCommand().environment;
+function withVariable(invocation: Invocation, path: string): string {
+  const { USERPROFILE: home } = invocation.environment;
   return home && path.startsWith(join(home, '/')) ? `%USERPROFILE%\\${path.slice(join(home, '/').length)}` : path;
 }
 

@@ -1,12 +1,12 @@
 import { fileSystem } from '../../../host/host';
-import { currentCommand } from '../../../host/process/commandState';
+import type { Invocation } from '../../../host/interfaces/processes';
 
 /**
  * Git Bash takes each argument such as /controller for a path in its own folder, and passes it on as
  * C:/Program Files/Git/controller. This undoes that for znodes and simulated directories, which are no files there.
  */
-export function withGitBashPathsRestored(argv: readonly string[]): readonly string[] {
-  const { MSYSTEM, EXEPATH } = currentCommand().environment;
+export function withGitBashPathsRestored(invocation: Invocation, argv: readonly string[]): readonly string[] {
+  const { MSYSTEM, EXEPATH } = invocation.environment;
   if (!MSYSTEM || !EXEPATH) return argv;
   const root = EXEPATH.replaceAll('\\', '/').replace(/(?:(?:\/usr)?\/bin)?\/?$/, '');
   return argv.map((word) => {

@@ -1,11 +1,11 @@
 import type { Message } from '../../../base/text/phrase';
 import { currentHost } from '../../../host/host';
 import { basename, dirname } from '../../../host/paths';
-import type { Streams } from '../../../host/terminal/streams';
 import { toolNames } from '../../../kafka/tools/registry';
 import { currentPaths } from '../../../storage/locations/clusterPaths';
 import { binLinksName } from '../../../storage/locations/kafkaHome';
 import { userFolder } from '../../../storage/locations/userFolder';
+import type { CommandStreams } from '../command/context';
 import { folderCandidates } from './links';
 import { realToolOnPath } from './realTools';
 
@@ -19,11 +19,11 @@ export function whyCallIsMistaken(
   name: string,
   startedPath: string,
   parentHome: string,
-  { isTerminal }: Streams,
+  { isTerminal, invocation }: CommandStreams,
 ): Message | undefined {
   if (!toolNames.includes(name) || isTerminal(0) || isTerminal(1) || isTerminal(2) || isFromEnv(startedPath))
     return undefined;
-  const realTool = realToolOnPath(name) ?? realToolOnPath('kafka-topics');
+  const realTool = realToolOnPath(invocation, name) ?? realToolOnPath(invocation, 'kafka-topics');
   if (realTool === undefined) return undefined;
   return [
     '{0}. {1}',

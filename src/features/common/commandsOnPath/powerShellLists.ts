@@ -1,3 +1,4 @@
+import type { Invocation } from '../../../host/interfaces/processes';
 import { isBelowPowerShell } from './userShell';
 
 // npm's shim for PowerShell is a script. PowerShell passes `a,b` to a script as an array, and the shim passes that on
@@ -47,10 +48,11 @@ const listHelp = /\bcommas?\b|<list>/i;
  * @param helpOf what the command's definitions say about an option
  */
 export function withCommasRestored(
+  invocation: Invocation,
   argv: readonly string[],
   helpOf: (option: string) => readonly string[],
 ): readonly string[] {
-  if (!isBelowPowerShell()) return argv;
+  if (!isBelowPowerShell(invocation)) return argv;
   return argv.map((word, index) => {
     const [, option = argv[index - 1] ?? '', value = word] = /^(--[\w-]+)=(.*)$/.exec(word) ?? [];
     if (!option.startsWith('--') || value.includes(',') || !value.includes(' ')) return word;

@@ -2,11 +2,10 @@ import type { Message } from '../../../base/text/phrase';
 import { shellQuote } from '../../../base/text/shell';
 import { unlessThrown } from '../../../base/unlessFailed';
 import { currentHost } from '../../../host/host';
+import type { Invocation } from '../../../host/interfaces/processes';
 import { dirname } from '../../../host/paths';
-import { currentCommand } from '../../../host/process/commandState';
-import type { Streams } from '../../../host/terminal/streams';
 import { pathExists } from '../../../storage/store/clusterFile';
-import { type CliContext, CliRefusal } from '../command/context';
+import { type CliContext, CliRefusal, type CommandStreams } from '../command/context';
 import { printHintLine, showsHints } from '../command/hints/hint';
 import { localized } from '../command/language';
 import { pathCommand, putFirstInSh } from './env';
@@ -15,13 +14,17 @@ import { realToolInFront, realToolInKafkaHome, realToolOnPath } from './realTool
 import { type PathShell, probableShell, usesScripts } from './userShell';
 
 /** Whether a person has typed the command, on a computer that may also have a real Kafka. */
-export function mayConfuseWithRealKafka(streams: Streams): boolean {
+export function mayConfuseWithRealKafka(streams: CommandStreams): boolean {
   return streams.belongsToUser === true && streams.isTerminal(1) && showsHints(streams) && currentHost().isInstalled;
 }
 
 /** If the simulated tool hides a real one, says that it is simulated. */
-export async function hintAtSimulation(name: string, openContext: () => Promise<CliContext>): Promise<void> {
-  const realTool = realToolOnPath(name) ?? realToolInKafkaHome(name);
+export async function hintAtSimulation(
+  invocation: Invocation,
+  name: string,
+  openContext: () => Promise<CliContext>,
+): Promise<void> {
+  const realTool = realToolOnPath(invocation, name) ?? realToolInKafkaHome(invocation, name);
   if (realTool === undefined) return;
   const context = await openContext();
   const hint: Message = pathExists(context.path)
@@ -40,7 +43,7 @@ export function warnOfRealTool(context: CliContext): void {
   // On Windows, `kafka-lab shell` runs every tool itself, whatever the PATH has.
   if (usesScripts() && currentHost().shell.userShell === 'bash') return;
   const warn = (warning: Message, command: string) => printHintLine(streams, localized(context, warning), command);
-  const inFront = realToolInFront();
+  const inFront = realToolInFront(context.invocation);
   if (inFront !== undefined) {
     warn(
       [
@@ -52,14 +55,14 @@ export function warnOfRealTool(context: CliContext): void {
     return;
   }
   // A user whose Kafka is not on the PATH starts its tools through KAFKA_HOME.
-  const inHome = realToolInKafkaHome('kafka-topics');
-  if (inHome === undefined || realToolOnPath('kafka-topics') !== undefined) return;
+  const inHome = realToolInKafkaHome(context.invocation, 'kafka-topics');
+  if (inHome === undefined || realToolOnPath(context.invocation, 'kafka-topics') !== undefined) return;
   warn(
     [
       'KAFKA_HOME leads to the real Kafka tool {0}. Type tools without a folder. To make this terminal safe, run:',
       inHome,
     ],
-    unsetKafkaHome[typedShell()],
+    unsetKafkaHome[typedShell(context.invocation)],
   );
 }
 
@@ -71,9 +74,9 @@ const unsetKafkaHome: Readonly<Record<PathShell, string>> = {
 };
 
 function safePathCommand(context: CliContext, realTool: string): string {
-  const shell = typedShell();
+  const shell = typedShell(context.invocation);
   // cmd searches the working directory before the PATH, unless this variable is set.
-  if (shell === 'cmd' && dirname(realTool) === currentCommand().folder)
+  if (shell === 'cmd' && dirname(realTool) === context.invocation.folder)
     return `set "NoDefaultCurrentDirectoryInExePath=1" & ${pathCommand(context, shell)}`;
   if (shell !== 'sh' || usesScripts()) return pathCommand(context, shell);
   // No variable tells whether the shell is fish, which cannot run the usual output of `kafka-lab env`.
@@ -83,7 +86,7 @@ function safePathCommand(context: CliContext, realTool: string): string {
 }
 
 /** Like `probableShell`, but it also knows PowerShell on Linux and macOS, which sets PSModulePath. */
-function typedShell(): PathShell {
-  const { PSModulePath = '' } = currentCommand().environment;
-  return PSModulePath.includes('/.local/share/powershell/Modules') ? 'powershell' : probableShell();
+function typedShell(invocation: Invocation): PathShell {
+  const { PSModulePath = '' } = invocation.environment;
+  return PSModulePath.includes('/.local/share/powershell/Modules') ? 'powershell' : probableShell(invocation);
 }

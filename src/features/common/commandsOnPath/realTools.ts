@@ -3,8 +3,9 @@ import { spellingsOf } from '../../../base/text/commandNames';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { useAndClose } from '../../../base/useAndClose';
 import { fileSystem } from '../../../host/host';
+import type { Invocation } from '../../../host/interfaces/processes';
 import { dirname, join } from '../../../host/paths';
-import { absolutePath, currentCommand } from '../../../host/process/commandState';
+import { absolutePath } from '../../../host/process/commandState';
 import { tools } from '../../../kafka/tools/registry';
 import { probableShell, usesScripts } from './userShell';
 import { scriptMark } from './windowsScripts';
@@ -13,11 +14,11 @@ import { scriptMark } from './windowsScripts';
 // The search only reads files. It starts no program and opens no socket.
 
 /** The real tool that the user's shell starts for one of the simulated tools' names, in any spelling. */
-export function realToolInFront(): string | undefined {
-  const folders = searchedFolders().map((folder) => ({ folder, mayHave: quickFilter(folder) }));
+export function realToolInFront(invocation: Invocation): string | undefined {
+  const folders = searchedFolders(invocation).map((folder) => ({ folder, mayHave: quickFilter(folder) }));
   for (const spelling of Object.keys(tools).flatMap(typedSpellings)) {
     const candidates = folders.flatMap(({ folder, mayHave }) =>
-      fileNamesFor(spelling)
+      fileNamesFor(invocation, spelling)
         .filter(mayHave)
         .map((name) => join(folder, name)),
     );
@@ -28,43 +29,45 @@ export function realToolInFront(): string | undefined {
 }
 
 /** Whether the user's shell finds kafka-lab and the simulated tools. */
-export function areOwnCommandsOnPath(): boolean {
+export function areOwnCommandsOnPath(invocation: Invocation): boolean {
   // A package manager adds such folders only while it runs a command.
-  const folders = searchedFolders().filter((folder) => !/node_modules[/\\]\.bin$/.test(folder));
+  const folders = searchedFolders(invocation).filter((folder) => !/node_modules[/\\]\.bin$/.test(folder));
   return ['kafka-lab', 'kafka-topics'].every((name) => {
-    const started = folders.flatMap((folder) => fileNamesFor(name).map((each) => join(folder, each))).find(isProgram);
+    const started = folders
+      .flatMap((folder) => fileNamesFor(invocation, name).map((each) => join(folder, each)))
+      .find(isProgram);
     return started !== undefined && isOwnProgram(started);
   });
 }
 
 /** A real tool with this name anywhere on the PATH, also behind a simulated one. */
-export function realToolOnPath(name: string): string | undefined {
-  return realToolIn(searchedFolders(), name);
+export function realToolOnPath(invocation: Invocation, name: string): string | undefined {
+  return realToolIn(invocation, searchedFolders(invocation), name);
 }
 
-export function realToolInKafkaHome(name: string): string | undefined {
-  const { KAFKA_HOME } = currentCommand().environment;
+export function realToolInKafkaHome(invocation: Invocation, name: string): string | undefined {
+  const { KAFKA_HOME } = invocation.environment;
   if (!KAFKA_HOME) return undefined;
   const bin = join(KAFKA_HOME, 'bin');
-  return realToolIn(absoluteFolders(usesScripts() ? [join(bin, 'windows'), bin] : [bin]), name);
+  return realToolIn(invocation, absoluteFolders(usesScripts() ? [join(bin, 'windows'), bin] : [bin]), name);
 }
 
-function realToolIn(folders: readonly string[], name: string): string | undefined {
-  const fileNames = [...new Set(typedSpellings(name).flatMap(fileNamesFor))];
+function realToolIn(invocation: Invocation, folders: readonly string[], name: string): string | undefined {
+  const fileNames = [...new Set(typedSpellings(name).flatMap((spelling) => fileNamesFor(invocation, spelling)))];
   return folders
     .flatMap((folder) => fileNames.map((each) => join(folder, each)))
     .find((path) => isProgram(path) && !isOwnProgram(path));
 }
 
 /** The folders in which the user's shell searches for a command, in order. */
-function searchedFolders(): readonly string[] {
-  const { PATH, HOME, NoDefaultCurrentDirectoryInExePath } = currentCommand().environment;
+function searchedFolders(invocation: Invocation): readonly string[] {
+  const { PATH, HOME, NoDefaultCurrentDirectoryInExePath } = invocation.environment;
   if (PATH === undefined) return [];
   // An empty entry is the working directory, and bash expands a tilde.
   if (!usesScripts())
     return absoluteFolders(PATH.split(':').map((each) => each.replace(/^~(?=\/|$)/, () => HOME ?? '~')));
   const folders = PATH.replaceAll('"', '').split(';').filter(Boolean);
-  const beginsHere = probableShell() === 'cmd' && NoDefaultCurrentDirectoryInExePath === undefined;
+  const beginsHere = probableShell(invocation) === 'cmd' && NoDefaultCurrentDirectoryInExePath === undefined;
   return absoluteFolders(beginsHere ? ['.', ...folders] : folders);
 }
 
@@ -77,9 +80,9 @@ function typedSpellings(name: string): readonly string[] {
 }
 
 /** The files of one folder that a typed name can start, in the order in which the shell tries them. */
-function fileNamesFor(spelling: string): readonly string[] {
+function fileNamesFor(invocation: Invocation, spelling: string): readonly string[] {
   if (!usesScripts()) return [spelling];
-  const shell = probableShell();
+  const shell = probableShell(invocation);
   if (shell === 'sh') return [spelling, `${spelling}.exe`];
   const endings = [...(shell === 'powershell' ? ['.ps1'] : []), '.exe', '.bat', '.cmd'];
   return [...(spelling.includes('.') ? [spelling] : []), ...endings.map((ending) => spelling + ending)];

@@ -1,5 +1,5 @@
 import { currentHost } from '../../../host/host';
-import { currentCommand } from '../../../host/process/commandState';
+import type { Invocation } from '../../../host/interfaces/processes';
 
 /** The kinds of shells. 'sh' stands for all shells of Unix, and for Git Bash. */
 export const pathShells = ['sh', 'powershell', 'cmd'] as const;
@@ -10,9 +10,9 @@ export const envShells = ['sh', 'bash', 'zsh', 'fish', 'powershell', 'cmd'] as c
 export type EnvShell = (typeof envShells)[number];
 
 /** Like `probableShell`, but it recognizes zsh and fish as the user's login shell. */
-export function probableEnvShell(): EnvShell {
-  const { SHELL = '' } = currentCommand().environment;
-  return (['zsh', 'fish'] as const).find((name) => SHELL.endsWith(`/${name}`)) ?? probableShell();
+export function probableEnvShell(invocation: Invocation): EnvShell {
+  const { SHELL = '' } = invocation.environment;
+  return (['zsh', 'fish'] as const).find((name) => SHELL.endsWith(`/${name}`)) ?? probableShell(invocation);
 }
 
 /** Whether commands on the PATH are scripts of the shells of Windows. Otherwise they are symbolic links. */
@@ -21,16 +21,16 @@ export function usesScripts(): boolean {
 }
 
 /** The shell that has probably started this command. */
-export function probableShell(): PathShell {
-  const { MSYSTEM, SHELL, PROMPT } = currentCommand().environment;
+export function probableShell(invocation: Invocation): PathShell {
+  const { MSYSTEM, SHELL, PROMPT } = invocation.environment;
   if (!usesScripts() || MSYSTEM || SHELL?.startsWith('/')) return 'sh';
   // cmd sets PROMPT, also if it only runs a batch file for PowerShell.
-  return PROMPT && !isBelowPowerShell() ? 'cmd' : 'powershell';
+  return PROMPT && !isBelowPowerShell(invocation) ? 'cmd' : 'powershell';
 }
 
 /** Whether PowerShell has started this process or one of its parents. It adds the user's modules to PSModulePath. */
-export function isBelowPowerShell(): boolean {
-  const { PSModulePath = '' } = currentCommand().environment;
+export function isBelowPowerShell(invocation: Invocation): boolean {
+  const { PSModulePath = '' } = invocation.environment;
   return PSModulePath.split(';').some(
     (folder) => /PowerShell\\Modules$/i.test(folder) && !/\\Program Files/i.test(folder),
   );

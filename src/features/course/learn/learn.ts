@@ -4,7 +4,6 @@ import type { Message } from '../../../base/text/phrase';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { currentHost } from '../../../host/host';
 import { dirname } from '../../../host/paths';
-import { currentCommand } from '../../../host/process/commandState';
 import { makeTrustedFolder } from '../../../storage/files/createCluster';
 import { baseHome, clusterHome, homeInUse } from '../../../storage/locations/clusterPaths';
 import { shortWords } from '../../common/activity/activity';
@@ -40,7 +39,7 @@ export async function learn(
 ): Promise<void> {
   const isForPerson = context.isInteractive && format !== 'json';
   if (menu && !isForPerson) throw new CliRefusal(['The menu needs a terminal. List the labs: kafka-lab lab list']);
-  const { environment } = currentCommand();
+  const { environment } = context.invocation;
   // An open prompt keeps its folder.
   const isHomeGiven = !!environment.KAFKA_LAB_HOME || !canOfferShell();
   const home = isHomeGiven ? baseHome() : learnerHome();
@@ -56,7 +55,7 @@ export async function learn(
   if (!isForPerson) return printPlan(inHome, format);
   if (!canOfferShell()) return goOnAtPrompt(context, menu);
 
-  const needsPath = !areOwnCommandsOnPath();
+  const needsPath = !areOwnCommandsOnPath(context.invocation);
   makeTrustedFolder(home);
   Object.assign(environment, { KAFKA_LAB_HOME: home, KAFKA_LAB_PROMPT: coursePrompt });
   printWrapped(context, ['Short words: {0}', shortWords.join(', ')]);

@@ -3,7 +3,7 @@ import type { Message } from '../../../base/text/phrase';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { currentHost } from '../../../host/host';
 import { dirname } from '../../../host/paths';
-import { currentCommand } from '../../../host/process/commandState';
+import { ambientVariable } from '../../../host/process/commandState';
 import { baseHome } from '../../../storage/locations/clusterPaths';
 import { currentActivity } from '../../common/activity/current';
 import type { CliContext } from '../../common/command/context';
@@ -14,7 +14,7 @@ import { homesWithWork, learnerHome, storedChoices, workTimeIn } from './learner
 
 /** Names the folder of the person's course, if commands here use another one. */
 export function courseElsewhere(): Message | undefined {
-  if (currentCommand().environment.KAFKA_LAB_HOME || !currentHost().isInstalled) return undefined;
+  if (ambientVariable('KAFKA_LAB_HOME') || !currentHost().isInstalled) return undefined;
   const home = learnerHome();
   if (home === unlessFailed(baseHome) || workTimeIn(home) === 0) return undefined;
   return ['Your course is in {0}. Go on with it: kafka-lab learn', dirname(home)];
@@ -27,14 +27,14 @@ export function hintAtCourseElsewhere(context: CliContext, names: readonly strin
   if (!beginningCommand.test(names.join(' ')) || !canOfferShell()) return;
   const message = (names[1] === 'list' || !currentActivity().isUnfinished()) && courseElsewhere();
   if (!message) return;
-  const language = currentCommand().chosenLanguage ?? storedChoices().language ?? userLanguage(context);
+  const language = context.streams.notices.language ?? storedChoices().language ?? userLanguage(context);
   printHintLine(context.streams, translatorFor(language)(message));
 }
 
 /** A hand-in has the work of one folder. */
 export function hintAtOtherWork(context: CliContext): void {
   if (!showsHints(context.streams) || !currentHost().isInstalled) return;
-  if (currentCommand().environment.KAFKA_LAB_HOME && !isAtCoursePrompt()) return;
+  if (ambientVariable('KAFKA_LAB_HOME') && !isAtCoursePrompt()) return;
   for (const home of homesWithWork().filter((each) => each !== baseHome())) {
     const sentence =
       'your work in {0} is not included. To hand it in, open a terminal there and run: kafka-lab lab hand-in --all';

@@ -4,7 +4,7 @@ import type { Message } from '../../../base/text/phrase';
 import { Box } from '../../../host/box/box';
 import { inScratchFolder } from '../../../host/files/scratchFolder';
 import { currentHost } from '../../../host/host';
-import { currentCommand } from '../../../host/process/commandState';
+import type { Invocation } from '../../../host/interfaces/processes';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { clusterFileIn } from '../../../storage/locations/clusterPaths';
 import type { Stretch } from '../../../storage/sessions/stretches';
@@ -121,7 +121,7 @@ async function runStretches(
       const { release = linkRelease } = stretch;
       follow(release);
       if (stretch.words) {
-        await letUserInterrupt();
+        await letUserInterrupt(context.invocation);
         setRandomGenerator(world, stretch);
         const words = wordsOfLink(release, profiles[link.plan.profile], stretch.words);
         commands.set(id, new ReplayedCommand(context, world, { ...stretch, words }));
@@ -145,8 +145,8 @@ async function runStretches(
   }
 }
 
-async function letUserInterrupt(): Promise<void> {
-  if (currentCommand().ownsProcess) await currentHost().processes.handleSignals();
+async function letUserInterrupt(invocation: Invocation): Promise<void> {
+  if (invocation.ownsProcess) await currentHost().processes.handleSignals();
 }
 
 /** Commands that ran at the same time may have drawn other numbers than in their replay. This ends the difference. */

@@ -1,10 +1,10 @@
 import type { Message } from '../../../base/text/phrase';
-import type { CommandState } from '../../../host/interfaces/processes';
-import { currentCommand, innerCommandState, runWithState } from '../../../host/process/commandState';
+import type { Invocation } from '../../../host/interfaces/processes';
+import { innerInvocation, runWithInvocation } from '../../../host/process/commandState';
 import { newWorkBudget, type ReplayBudget } from '../../../host/process/replayBudget';
 import { clusterFileIn } from '../../../storage/locations/clusterPaths';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
-import { useReplayControl } from '../../../storage/sessions/openSessions';
+import { useReplayControl, withSession } from '../../../storage/sessions/openSessions';
 import type { RecordedJobs } from '../../../storage/sessions/replayControl';
 import type { PaceMark, Stretch } from '../../../storage/sessions/stretches';
 import type { CliContext } from '../../common/command/context';
@@ -15,10 +15,9 @@ export class ReplayWorld {
   private liveMs = 0;
   private work = 0;
   private readonly budget: ReplayBudget;
-  private readonly identity = currentCommand().identity;
 
   constructor(
-    private readonly context: Pick<CliContext, 'withCluster' | 'wallClock'>,
+    private readonly context: Pick<CliContext, 'invocation' | 'streams' | 'wallClock'>,
     readonly folder: string,
   ) {
     this.budget = newWorkBudget(context.wallClock);
@@ -42,16 +41,23 @@ export class ReplayWorld {
 
   /** The state of a command that sees nothing of the user's folder, environment and terminal. */
   newState(
-    own: Partial<Pick<CommandState, 'readFile' | 'sleep'>> = {},
+    own: Partial<Pick<Invocation, 'readFile' | 'sleep'>> = {},
     { from = '', deadline }: Stretch = {},
     marks: ReadonlySet<PaceMark> = new Set(),
     onTransaction: () => void = () => undefined,
     otherJobs?: RecordedJobs,
-  ): CommandState {
-    const { folder, identity, budget: workBudget } = this;
+  ): Invocation {
+    const { folder, budget: workBudget } = this;
+    const { identity } = this.context.invocation;
     const place = { folder, environment: { KAFKA_LAB_HOME: folder, KAFKA_LAB_FROM: from }, ownsProcess: false };
-    const state: CommandState = { ...place, identity, workBudget, sleep: innerCommandState(place).sleep, ...own };
-    state.timeLimit = deadline && { deadline };
+    const state: Invocation = {
+      ...place,
+      identity,
+      workBudget,
+      timeLimit: deadline && { deadline },
+      sleep: innerInvocation(place).sleep,
+      ...own,
+    };
     useReplayControl(state, {
       hasMark: (mark) => marks.has(mark),
       otherJobs,
@@ -67,6 +73,7 @@ export class ReplayWorld {
 
   /** Uses the cluster between two commands. */
   withSession<T>(action: (session: ClusterSession) => T): T {
-    return runWithState(this.newState(), () => this.context.withCluster(clusterFileIn(this.folder), action));
+    const owner = { invocation: this.newState(), output: this.context.streams.output };
+    return runWithInvocation(owner.invocation, () => withSession(clusterFileIn(this.folder), owner, action));
   }
 }

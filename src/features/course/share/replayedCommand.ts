@@ -1,7 +1,7 @@
 import { concatBytes, toText } from '../../../base/bytes';
 import { bytesOfContent } from '../../../base/content';
-import type { CommandState } from '../../../host/interfaces/processes';
-import { runWithState } from '../../../host/process/commandState';
+import type { Invocation } from '../../../host/interfaces/processes';
+import { runWithInvocation } from '../../../host/process/commandState';
 import { Output } from '../../../host/terminal/output';
 import type { InputChunk, Streams } from '../../../host/terminal/streams';
 import { closeSessions, openSessions } from '../../../storage/sessions/openSessions';
@@ -17,7 +17,7 @@ const lineBreak = 0x0a;
  * is thrown away.
  */
 export class ReplayedCommand implements RecordedJobs {
-  private readonly state: CommandState;
+  private readonly state: Invocation;
   private readonly files = new Map<string, Uint8Array>();
   private readonly marks = new Set<PaceMark>();
   private input: Uint8Array = new Uint8Array();
@@ -60,9 +60,9 @@ export class ReplayedCommand implements RecordedJobs {
   /** Never continues the command, as if its process was killed. */
   kill(): void {
     this.endWait = undefined;
-    runWithState(this.state, () => {
-      for (const session of openSessions()) session.runningMembers.forgetOwnMembers();
-      closeSessions();
+    runWithInvocation(this.state, () => {
+      for (const session of openSessions(this.state)) session.runningMembers.forgetOwnMembers();
+      closeSessions(this.state);
     });
   }
 
@@ -94,7 +94,7 @@ export class ReplayedCommand implements RecordedJobs {
       this.endStretch = resolve;
     });
     // In a browser, the state applies only until this promise settles.
-    return runWithState(this.state, () => {
+    return runWithInvocation(this.state, () => {
       run();
       return stretchEnd;
     });

@@ -1,7 +1,7 @@
 import { thisRelease } from '../../../base/oldEffects';
 import type { ProfileId } from '../../../base/profiles/profile';
 import type { Message } from '../../../base/text/phrase';
-import { currentCommand } from '../../../host/process/commandState';
+import type { Invocation } from '../../../host/interfaces/processes';
 import { activeLab } from '../../../storage/locations/clusterPaths';
 import { drillLabId } from '../../../storage/locations/drillFolder';
 import { type CliContext, CliUsageError } from '../../common/command/context';
@@ -26,7 +26,7 @@ export const pageFileName = 'kafka-lab.html';
 
 /** `kafka-lab share`. Standard output gets only the link. */
 export async function share(context: CliContext, options: ShareOptions, drills: DrillLinks): Promise<void> {
-  const site = siteAddress(options.site);
+  const site = siteAddress(context.invocation, options.site);
   const { fragment, notes, warning } = await makeLink(context, options, drills);
   if (warning) context.err(localized(context, warning));
   context.out(`${site ?? pageFileName}#${fragment}`);
@@ -73,8 +73,8 @@ function needs(option: string, other: string): CliUsageError {
   return new CliUsageError(["option '{0}' needs '{1}'", option, other]);
 }
 
-function siteAddress(option: string | undefined): string | undefined {
-  const address = option ?? currentCommand().environment.KAFKA_LAB_SITE;
+function siteAddress(invocation: Invocation, option: string | undefined): string | undefined {
+  const address = option ?? invocation.environment.KAFKA_LAB_SITE;
   if (!address) return undefined;
   if (/^(?:https?|file):\/\/[^\s#]+$/i.test(address)) return address;
   throw new CliUsageError([

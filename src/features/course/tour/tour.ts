@@ -96,7 +96,7 @@ export async function runTour(
     }
     return true;
   });
-  const needsPath = currentHost().isInstalled && !areOwnCommandsOnPath();
+  const needsPath = currentHost().isInstalled && !areOwnCommandsOnPath(context.invocation);
   // Without the option, the next command would follow the locale again.
   const language = context.chosenLanguage === undefined ? [] : ['--lang', context.chosenLanguage];
   printParagraph([translate(['How many failures do safer settings survive? See:']), '']);

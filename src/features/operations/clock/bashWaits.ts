@@ -1,13 +1,14 @@
 import { passedSleepNote, realTimeNote } from '../../../base/text/realTimeNote';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { currentHost } from '../../../host/host';
-import { bashScriptAround, changedState, currentCommand, runWithState } from '../../../host/process/commandState';
+import { bashScriptAround } from '../../../host/process/commandState';
 import { interruptedExitCode } from '../../../host/process/exitCodes';
 import { realProgramCodes } from '../../../host/process/scriptClock';
 import { sleepMs } from '../../../host/shell/commands/options';
 import { parseTimeout } from '../../../host/shell/commands/timeoutCall';
-import type { Streams } from '../../../host/terminal/streams';
 import { currentPaths } from '../../../storage/locations/clusterPaths';
+import { withChanges } from '../../common/command/commandStreams';
+import type { CommandStreams } from '../../common/command/context';
 import { bashTimeoutAround } from '../../common/command/scripts/bashScript';
 import { scriptClockIfReadable, shellClocks } from '../../common/command/scripts/shellClock';
 
@@ -16,8 +17,8 @@ interface WaitCall {
   /** The program's process. */
   readonly parentId: number;
   readonly args: readonly string[];
-  readonly streams: Streams;
-  readonly runKafkaLab: (argv: readonly string[]) => Promise<number>;
+  readonly streams: CommandStreams;
+  readonly runKafkaLab: (argv: readonly string[], streams: CommandStreams) => Promise<number>;
 }
 
 /** A loop that its script has left behind must not run at full speed. */
@@ -25,16 +26,17 @@ const leftBehindWaitMs = 1000;
 
 export async function runSleep(call: WaitCall, startMs: number): Promise<number> {
   const ms = unlessFailed(() => sleepMs(call.args));
-  if (ms === undefined || !bashScriptAround()) return realProgramCodes.onlyThisCall;
+  if (ms === undefined || !bashScriptAround(call.streams.invocation)) return realProgramCodes.onlyThisCall;
   return sleepUntil(call, startMs, startMs + Math.round(ms));
 }
 
 async function sleepUntil(call: WaitCall, startMs: number, endMs: number): Promise<number> {
-  const timeout = bashTimeoutAround();
+  const { invocation } = call.streams;
+  const timeout = bashTimeoutAround(invocation);
   const untilMs = Math.min(endMs, timeout?.deadline.atMs ?? endMs);
   if (!Number.isFinite(untilMs)) return realProgramCodes.onlyThisCall;
   let isOverdue = false;
-  const sleeper = bashScriptAround()!.newSleeper(
+  const sleeper = bashScriptAround(invocation)!.newSleeper(
     () => startMs,
     (cause) => {
       if (cause === 'moved-clock') isOverdue = true;
@@ -46,20 +48,21 @@ async function sleepUntil(call: WaitCall, startMs: number, endMs: number): Promi
     const ending = await sleeper.sleepForProgram(Math.max(0, untilMs - startMs), call.parentId);
     if (ending === 'left-behind') {
       sleeper.end();
-      return (await currentCommand().sleep(Math.min(endMs - startMs, leftBehindWaitMs))) ?? 0;
+      return (await invocation.sleep(Math.min(endMs - startMs, leftBehindWaitMs))) ?? 0;
     }
     if (ending !== undefined) return ending;
     const exitCode = await moveClockTo(call, untilMs, isOverdue, untilMs - startMs);
     if (exitCode !== 0 || timeout?.deadline.atMs !== untilMs) return exitCode;
     await timeout.expire();
     // A shell reacts to SIGINT only after its child has ended.
-    if ((await currentCommand().sleep(0)) === interruptedExitCode) return interruptedExitCode;
+    if ((await invocation.sleep(0)) === interruptedExitCode) return interruptedExitCode;
   } finally {
     sleeper.end();
   }
   // Node cannot see whether the script ignores the signal. If it does, the parent is still there.
-  const withoutSignals = changedState(currentCommand(), { sleep: async () => undefined });
-  return runWithState(withoutSignals, () => sleepUntil(call, untilMs, endMs));
+  return withChanges(call.streams, { sleep: async () => undefined }, (streams) =>
+    sleepUntil({ ...call, streams }, untilMs, endMs),
+  );
 }
 
 /**
@@ -72,8 +75,8 @@ export async function runTimeout(call: WaitCall): Promise<number> {
     output.write(stream, text);
     output.flush();
   };
-  const clock = shellClocks.user(output);
-  const script = bashScriptAround();
+  const clock = shellClocks.user(call.streams);
+  const script = bashScriptAround(call.streams.invocation);
   const timeout = unlessFailed(() => parseTimeout(call.args));
   if (!clock || !script || !timeout) {
     print(1, `${clock ? realProgramCodes.onlyThisCall : realProgramCodes.otherClock}\n`);
@@ -85,7 +88,7 @@ export async function runTimeout(call: WaitCall): Promise<number> {
     clusterPath: currentPaths.path,
     deadlines: timeout.signals.map(({ afterMs, signal }) => ({ atMs: clock.nowMs + afterMs, signal })),
     sparesChildren: timeout.sparesChildren,
-    nowMs: () => (scriptClockIfReadable(output) ?? clock).nowMs,
+    nowMs: () => (scriptClockIfReadable(call.streams) ?? clock).nowMs,
     startCommand: () => print(1, `${ownId} ${call.args.length - timeout.words.length}\n`),
     moveClockTo: async (atMs, isOverdue) => void (await moveClockTo(call, atMs, isOverdue)),
     onSignal: (signal) => print(2, timeout.reportOf(signal)),
@@ -103,15 +106,15 @@ async function moveClockTo(
 ): Promise<number> {
   // Only a sleep has a length. The watcher of a `timeout` must go on to send its signal.
   const isSleep = Number.isFinite(maxMs);
-  const clock = isSleep ? shellClocks.user(streams.output) : scriptClockIfReadable(streams.output);
+  const clock = isSleep ? shellClocks.user(streams) : scriptClockIfReadable(streams);
   const restMs = Math.min(maxMs, untilMs - (clock?.nowMs ?? untilMs));
   if (restMs < 0 && isSleep) streams.output.printMessage(passedSleepNote(streams.language, -restMs));
   if (!clock?.advance || restMs <= 0) return 0;
   if (isOverdue) {
     streams.output.printMessage(realTimeNote(streams.language));
-    bashScriptAround()?.leaveNote('moved-clock');
+    bashScriptAround(streams.invocation)?.leaveNote('moved-clock');
   }
   streams.output.flush();
   const words = clock.advance(restMs).slice(1);
-  return runWithState(changedState(currentCommand(), { isSleepOfScript: true }), () => runKafkaLab(words));
+  return withChanges(streams, { isSleepOfScript: true }, (own) => runKafkaLab(words, own));
 }

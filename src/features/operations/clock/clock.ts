@@ -1,7 +1,6 @@
 import { printEnvelope } from '../../../base/text/envelope';
 import { timeText } from '../../../base/text/timeText';
 import { runWaiting } from '../../../base/waiting';
-import { currentCommand } from '../../../host/process/commandState';
 import type { ClockMode } from '../../../storage/sessions/clock';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { passTime } from '../../../storage/sessions/passTime';
@@ -35,7 +34,7 @@ export async function advanceClock(context: CliContext, ms: number): Promise<voi
   const session = context.open();
   session.waits.useRealTime(false);
   const hasWriters = session.clock().mode !== 'live' && Number.isFinite(session.waitingWriters.workedMs);
-  const movesInSteps = hasWriters && !currentCommand().isInner && session.waits.beginPauses();
+  const movesInSteps = hasWriters && !context.invocation.isInner && session.waits.beginPauses();
   const leftMs = movesInSteps ? await stepWhileWritersWait(context, session, ms) : ms;
   if (leftMs !== undefined) await runWaiting(passTime(session, leftMs, context.wallClock));
 }

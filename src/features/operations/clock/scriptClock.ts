@@ -1,5 +1,5 @@
 import { realProgramCodes } from '../../../host/process/scriptClock';
-import type { Streams } from '../../../host/terminal/streams';
+import type { CommandStreams } from '../../common/command/context';
 import { shellClocks } from '../../common/command/scripts/shellClock';
 import { runSleep, runTimeout } from './bashWaits';
 import { runDate } from './scriptDate';
@@ -10,12 +10,12 @@ import { runDate } from './scriptDate';
  */
 export async function runClockProgram(
   [name, id, ...args]: readonly string[],
-  streams: Streams,
-  runKafkaLab: (argv: readonly string[]) => Promise<number>,
+  streams: CommandStreams,
+  runKafkaLab: (argv: readonly string[], streams: CommandStreams) => Promise<number>,
 ): Promise<number> {
   const call = { parentId: Number(id), args, streams, runKafkaLab };
   if (name === 'timeout') return runTimeout(call);
-  const clock = shellClocks.user(streams.output);
+  const clock = shellClocks.user(streams);
   if (!clock?.advance) return realProgramCodes.otherClock;
   if (args.includes('--help') || args.includes('--version')) return realProgramCodes.onlyThisCall;
   if (name === 'date') return runDate(clock, args, streams);

@@ -3,15 +3,16 @@ import { translatorFor } from '../../../base/text/language';
 import { shellText } from '../../../base/text/shell';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { currentHost } from '../../../host/host';
-import type { ProgramResult } from '../../../host/interfaces/processes';
+import type { Invocation, ProgramResult } from '../../../host/interfaces/processes';
 import type { ShellClock } from '../../../host/interfaces/shell';
-import { changedState, currentCommand, runWithState } from '../../../host/process/commandState';
+import { changedInvocation, runWithInvocation } from '../../../host/process/commandState';
 import { realProgramCodes } from '../../../host/process/scriptClock';
 import { wallClock } from '../../../host/process/wallClock';
 import { type Arguments, parseGnuOptions, parseOptions, withBeginnings } from '../../../host/shell/commands/options';
 import { ShellSession } from '../../../host/shell/shellSession';
 import { dateText } from '../../../host/shell/text/dateText';
-import type { Streams } from '../../../host/terminal/streams';
+import { withChanges } from '../../common/command/commandStreams';
+import type { CommandStreams } from '../../common/command/context';
 import { completedDates } from './completedDates';
 
 const bsdLetters = 'f:I::jnRr:uv:z:';
@@ -39,37 +40,40 @@ const parseGnu = (args: readonly string[]): Arguments => parseGnuOptions(args, g
  * `date` in a real shell. Our own `date` answers if it is sure, because it prints the same bytes on each system.
  * Otherwise the computer's gets the call together with the cluster's time.
  */
-export async function runDate(clock: ShellClock, args: readonly string[], streams: Streams): Promise<number> {
-  const isGuess = await computerKnowsBetter(clock, args);
+export async function runDate(clock: ShellClock, args: readonly string[], streams: CommandStreams): Promise<number> {
+  const isGuess = await computerKnowsBetter(streams.invocation, clock, args);
   if (!(await ownDatePrints(clock, args, streams, isGuess))) return runComputersDate(clock, args, streams);
   if (!isGuess) return 0;
   // A call that our own `date` accepts is English in every zone.
-  const command = currentCommand();
-  const environment = { ...command.environment, LC_ALL: 'C' };
-  return runWithState(changedState(command, { environment }), () => runComputersDate(clock, args, streams));
+  const environment = { ...streams.invocation.environment, LC_ALL: 'C' };
+  return withChanges(streams, { environment }, (own) => runComputersDate(clock, args, own));
 }
 
 const plainDate = /^(?:now|@\d+(?:\.\d{1,3})?|[-+]?\d+ (?:sec|second|min|minute|hour)s?(?: ago)?)$/;
 const unusualFlag = /%(?![1-9]N|[-_0][deHIjklmMSy])[-_^\d]/;
 
 /** Our own `date` guesses a zone's short name, a zone without a region, and unusual dates and flags. */
-async function computerKnowsBetter(clock: ShellClock, args: readonly string[]): Promise<boolean> {
+async function computerKnowsBetter(
+  invocation: Invocation,
+  clock: ShellClock,
+  args: readonly string[],
+): Promise<boolean> {
   const parsed = unlessFailed(() => parseGnu(args));
   if (!parsed) return false;
   const { options, operands } = parsed;
-  const zone = options.has('u') ? 'UTC' : (currentCommand().environment.TZ ?? clock.timeZone);
+  const zone = options.has('u') ? 'UTC' : (invocation.environment.TZ ?? clock.timeZone);
   const format = operands[0] ?? (options.has('I') || options.has('R') ? '' : '%Z');
   const guessesZone = zone !== 'UTC' && (format.includes('%Z') || zone?.includes('/') === false);
   if (!guessesZone && !unusualFlag.test(format) && plainDate.test(options.get('d') ?? 'now')) return false;
   const needsGnu = options.size > 0 || /%[^%A-MO-Za-z]/.test(format);
-  if (needsGnu && (await computersDate(clock, ['--version'])).exitCode !== 0) return false;
-  return computerHasZone(clock, zone);
+  if (needsGnu && (await computersDate(invocation, clock, ['--version'])).exitCode !== 0) return false;
+  return computerHasZone(invocation, clock, zone);
 }
 
 /** Without the files of time zones, `date` shows UTC under the name of the region. */
-async function computerHasZone(clock: ShellClock, zone: string | undefined): Promise<boolean> {
+async function computerHasZone(invocation: Invocation, clock: ShellClock, zone: string | undefined): Promise<boolean> {
   if (!zone?.includes('/')) return true;
-  const [name = '', offset] = wordsOf(await computersDate(clock, ['+%Z %z']));
+  const [name = '', offset] = wordsOf(await computersDate(invocation, clock, ['+%Z %z']));
   const isAtZero = unlessFailed(() => dateText('%z', wallClock(), zone)) === '+0000';
   return !zone.startsWith(name) && (offset !== '+0000' || isAtZero);
 }
@@ -81,8 +85,8 @@ const wordsOf = ({ texts }: ProgramResult): readonly string[] =>
     .trim()
     .split(' ');
 
-async function runComputersDate(clock: ShellClock, args: readonly string[], streams: Streams): Promise<number> {
-  const isBsd = (await computersDate(clock, ['-v+0S'])).exitCode === 0;
+async function runComputersDate(clock: ShellClock, args: readonly string[], streams: CommandStreams): Promise<number> {
+  const isBsd = (await computersDate(streams.invocation, clock, ['-v+0S'])).exitCode === 0;
   const parsed = unlessFailed(() => (isBsd ? parseOptions(args, bsdLetters) : parseGnu(args)));
   // The computer's program explains a wrong option, and only it can read the dates of GNU's -f from the script's input.
   if (!parsed || (!isBsd && parsed.options.has('f'))) return realProgramCodes.onlyThisCall;
@@ -93,14 +97,16 @@ async function runComputersDate(clock: ShellClock, args: readonly string[], stre
     return 1;
   }
   const translated =
-    isBsd && !(await computerKnowsBetter(clock, wordsWithout(['j', 'r', 'v'], parsed))) && bsdAsOwn(parsed);
+    isBsd &&
+    !(await computerKnowsBetter(streams.invocation, clock, wordsWithout(['j', 'r', 'v'], parsed))) &&
+    bsdAsOwn(parsed);
   if (translated && (await ownDatePrints(clock, translated, streams))) return 0;
   const { texts, exitCode } =
     options.has('r') || options.has('resolution')
-      ? await computersDate(clock, args)
+      ? await computersDate(streams.invocation, clock, args)
       : await (isBsd
-          ? computersDate(clock, ['-r', `${Math.floor(clock.nowMs / 1000)}`, ...args])
-          : gnuDate(clock, parsed));
+          ? computersDate(streams.invocation, clock, ['-r', `${Math.floor(clock.nowMs / 1000)}`, ...args])
+          : gnuDate(streams.invocation, clock, parsed));
   for (const { stream, text } of texts) streams.output.write(stream, text);
   return exitCode;
 }
@@ -108,23 +114,28 @@ async function runComputersDate(clock: ShellClock, args: readonly string[], stre
 async function ownDatePrints(
   clock: ShellClock,
   args: readonly string[],
-  streams: Streams,
+  streams: CommandStreams,
   isTrial = false,
 ): Promise<boolean> {
-  const { folder, environment } = currentCommand();
+  const { folder, environment } = streams.invocation;
   const tools = { names: [], run: async () => exitedWith([], 0), clock: () => clock };
   const session = new ShellSession({ system: currentHost(), folder, environment: { TZ: environment.TZ }, tools });
   return (await session.run(`${shellText(['date', ...args])} ${isTrial ? '&>' : '2>'}/dev/null`, streams)) === 0;
 }
 
-function computersDate(clock: ShellClock, args: readonly string[], zone?: string): Promise<ProgramResult> {
+function computersDate(
+  invocation: Invocation,
+  clock: ShellClock,
+  args: readonly string[],
+  zone?: string,
+): Promise<ProgramResult> {
   const { processes, programs } = currentHost();
-  const command = currentCommand();
+  const command = invocation;
   const delimiter = processes.programSupport?.().delimiter ?? ':';
   const folders = (command.environment.PATH ?? '').split(delimiter).filter((each) => !processes.scriptOnPath?.(each));
   const PATH = [...folders, '/usr/bin', '/bin'].join(delimiter);
   const environment = { ...command.environment, PATH, TZ: zone ?? command.environment.TZ ?? clock.timeZone };
-  return runWithState(changedState(command, { environment }), () =>
+  return runWithInvocation(changedInvocation(command, { environment }), () =>
     programs.capture('date', args, new Uint8Array(), command.folder),
   );
 }
@@ -148,15 +159,15 @@ function bsdAsOwn(parsed: Arguments): readonly string[] | undefined {
   return ['-d', items.join(' ') || 'now', ...wordsWithout(['j', 'r', 'v'], parsed)];
 }
 
-async function gnuDate(clock: ShellClock, parsed: Arguments): Promise<ProgramResult> {
+async function gnuDate(invocation: Invocation, clock: ShellClock, parsed: Arguments): Promise<ProgramResult> {
   // BusyBox takes only whole seconds.
-  const takesFractions = (await computersDate(clock, ['-d', '@0.5'])).exitCode === 0;
+  const takesFractions = (await computersDate(invocation, clock, ['-d', '@0.5'])).exitCode === 0;
   const now = `@${takesFractions ? clock.nowMs / 1000 : Math.floor(clock.nowMs / 1000)}`;
-  const printed = (text: string) => computersDate(clock, ['-d', text, ...wordsWithout(['d'], parsed)]);
+  const printed = (text: string) => computersDate(invocation, clock, ['-d', text, ...wordsWithout(['d'], parsed)]);
   const given = parsed.options.get('d');
   if (given === undefined) return printed(now);
   const [prefix = '', zone = parsed.options.has('u') ? 'UTC0' : undefined] = /^\s*TZ="([^"]*)"/.exec(given) ?? [];
-  const local = await computersDate(clock, ['-d', now, takesFractions ? '+%F %T.%N' : '+%F %T'], zone);
+  const local = await computersDate(invocation, clock, ['-d', now, takesFractions ? '+%F %T.%N' : '+%F %T'], zone);
   if (local.exitCode !== 0) return local;
   const [day = '', time = ''] = wordsOf(local);
   for (const text of completedDates(given.slice(prefix.length), day, time)) {

@@ -1,6 +1,6 @@
 import { fileSystem } from '../../../host/host';
 import { basename, dirname, join } from '../../../host/paths';
-import { absolutePath, currentCommand } from '../../../host/process/commandState';
+import { absolutePath } from '../../../host/process/commandState';
 import { isZooKeeper } from '../../../sim/cluster/containers/storedProject';
 import type { CommandCause } from '../../../sim/model/causes';
 import { type Container, type Project, profilesOf } from '../../../sim/model/containers';
@@ -64,7 +64,7 @@ export class DockerCall {
   enabled(containers: readonly Container[]): readonly Container[] {
     const { line, project } = this;
     if (project.containers.some(isZooKeeper)) return containers;
-    const active = line.activeProfiles ?? currentCommand().environment.COMPOSE_PROFILES?.split(',') ?? [];
+    const active = line.activeProfiles ?? this.context.invocation.environment.COMPOSE_PROFILES?.split(',') ?? [];
     return containers.filter(({ service }) => isEnabled(profilesOf(project, service) ?? [], active));
   }
 

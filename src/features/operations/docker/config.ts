@@ -13,7 +13,7 @@ export function config(call: DockerCall): number {
   const { options, operands } = call.parse(['--quiet -q', '--services', '--volumes', '--profiles']);
   if (operands.length > 0) throw new CliRefusal(['kafka-lab does not simulate {0}', `${title} ${operands[0]}`]);
   const [file = call.project.file, ...overrides] = line.files.length > 0 ? line.files : call.findFiles();
-  const source = readComposeFiles(file, textOfFile(file), { ...line, overrides });
+  const source = readComposeFiles(call.context.invocation, file, textOfFile(file), { ...line, overrides });
   const { files, root, started } = source;
   const refusals = source.findings.filter(isRefusal);
   for (const each of refusals) context.err(localized(context, atLine(files, each.line, findingText(each))));

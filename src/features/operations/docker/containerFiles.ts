@@ -2,10 +2,10 @@ import { toBytes, toText } from '../../../base/bytes';
 import { succeeds } from '../../../base/unlessFailed';
 import { readFileFromDisk } from '../../../host/files/wholeText';
 import { currentHost, fileSystem } from '../../../host/host';
+import type { Invocation } from '../../../host/interfaces/processes';
 import { MemoryFiles } from '../../../host/memory/memoryFiles';
 import { posixPaths } from '../../../host/memory/posixPaths';
 import { type Journal, SharedFiles } from '../../../host/memory/sharedFiles';
-import { currentCommand } from '../../../host/process/commandState';
 import { containerFilesVariable } from '../../../host/process/dockerNames';
 import { mountOf } from '../../../sim/cluster/containers/volumes';
 import { networkOfRun } from '../../../sim/model/clientLocations';
@@ -42,7 +42,11 @@ export class ContainerFiles {
       this.addImageFile(path, () => toBytes(lines.join('')));
     }
     files.share({
-      ...journalOf(call.context.path, this.isTemporary ? JSON.stringify(container.mounts) : container.name),
+      ...journalOf(
+        call.context.invocation,
+        call.context.path,
+        this.isTemporary ? JSON.stringify(container.mounts) : container.name,
+      ),
       covers: (path) => !this.isTemporary || !!mountOf(container, path)?.source,
     });
   }
@@ -68,14 +72,14 @@ export class ContainerFiles {
 }
 
 /** Removes the files of containers that no longer exist. */
-export function forgetFiles(cluster: string, names: readonly string[]): void {
-  for (const { files, path } of names.map((name) => journalOf(cluster, name))) files.removeIfExists(path);
+export function forgetFiles(invocation: Invocation, cluster: string, names: readonly string[]): void {
+  for (const { files, path } of names.map((name) => journalOf(invocation, cluster, name))) files.removeIfExists(path);
 }
 
-function journalOf(cluster: string, name: string): Pick<Journal, 'files' | 'path'> {
+function journalOf(invocation: Invocation, cluster: string, name: string): Pick<Journal, 'files' | 'path'> {
   const hash = currentHost().algorithms.hash('sha256');
   hash.update(`${name} ${cluster}`);
   const key = toText(hash.digest(), 'hex');
-  const prefix = currentCommand().environment[containerFilesVariable];
+  const prefix = invocation.environment[containerFilesVariable];
   return prefix ? { files: fileSystem(), path: `${prefix}-${key}` } : { files: journalsInThisProcess, path: key };
 }

@@ -2,11 +2,11 @@ import { type CommandResult, cannotRun, exitedWith } from '../../../base/text/co
 import type { Message } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
 import { currentHost } from '../../../host/host';
-import type { CommandState, Environment } from '../../../host/interfaces/processes';
+import type { Environment, Invocation } from '../../../host/interfaces/processes';
 import type { ShellDisks } from '../../../host/interfaces/shell';
 import type { Completer } from '../../../host/interfaces/terminal';
 import { posixPaths } from '../../../host/memory/posixPaths';
-import { changedState, currentCommand, runWithState } from '../../../host/process/commandState';
+import { changedInvocation, runWithInvocation } from '../../../host/process/commandState';
 import { cannotExecuteExitCode, interruptedExitCode, notFoundExitCode } from '../../../host/process/exitCodes';
 import { CommandError } from '../../../host/shell/errors';
 import { needsMoreInput } from '../../../host/shell/needsMoreInput';
@@ -37,7 +37,7 @@ export interface ExecPlace {
   readonly networkOwner: string;
 }
 
-type Place = Pick<CommandState, 'folder' | 'environment'>;
+type Place = Pick<Invocation, 'folder' | 'environment'>;
 
 const systemPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 const shellName = /^(?:(?:\/usr)?\/bin\/)?(?:ba)?sh$/;
@@ -50,7 +50,7 @@ const innerSleepLimitMs = 60_000;
  */
 export class ContainerShell {
   /** The command that runs `docker`. It sees the computer, and so the cluster's file. */
-  private readonly outer = currentCommand();
+  private readonly outer: Invocation;
   private readonly context: CliContext;
   private readonly tools: ReadonlyMap<string, string>;
   private readonly files: ContainerFiles;
@@ -71,6 +71,7 @@ export class ContainerShell {
     this.networkOwner = networkOwner;
     const { context } = call;
     this.context = context;
+    this.outer = context.invocation;
     const { tools, hostName, family, jmxPort } = container;
     const names = context.withCluster(context.path, ({ view }) => scriptNames(view.profile));
     this.tools = new Map(tools ? names.map((name) => [`${tools.folder}/${name}${tools.suffix}`, name]) : []);
@@ -103,7 +104,12 @@ export class ContainerShell {
       return this.failToStart(`chdir to cwd ("${folder}") failed: no such file or directory`, cannotExecuteExitCode);
     const tool = this.findTool(program, this.start);
     if (tool !== undefined)
-      return (await this.runToolInContainer(tool, argv, this.start, streams, this.lifetime.sleep)).exitCode;
+      return (
+        await this.runToolInContainer(tool, argv, this.start, streams, {
+          sleep: this.lifetime.sleep,
+          takesNoTurns: this.outer.takesNoTurns,
+        })
+      ).exitCode;
     const session = this.newSession();
     if (!this.hasProgram(session, program)) {
       const reason = program.includes('/') ? 'no such file or directory' : 'executable file not found in $PATH';
@@ -152,7 +158,7 @@ export class ContainerShell {
     argv: readonly string[],
     { folder, environment }: Place,
     streams: Streams,
-    sleep: CommandState['sleep'],
+    { sleep, takesNoTurns }: Pick<Invocation, 'sleep' | 'takesNoTurns'>,
   ): Promise<CommandResult> {
     const { context, container, outer } = this;
     // The problem of a tool that does not start belongs to `docker`.
@@ -161,7 +167,7 @@ export class ContainerShell {
       const error = `java.rmi.server.ExportException: Port already in use: ${container.jmxPort}`;
       streams.output.printMessage(`Error: Exception thrown by the agent : ${error}`);
       const advice = this.localized(jmxAdvice(container.name));
-      printHintLine(streams, advice);
+      printHintLine({ ...context.streams, ...streams }, advice);
       return notStarted;
     }
     const server =
@@ -172,7 +178,7 @@ export class ContainerShell {
       streams.output.printMessage(this.localized(refusal));
       return notStarted;
     }
-    const state = changedState(outer, {
+    const state = changedInvocation(outer, {
       environment: {
         ...outer.environment,
         KAFKA_OPTS: environment.KAFKA_OPTS,
@@ -180,14 +186,14 @@ export class ContainerShell {
       },
       readFile: (path) => this.files.files.read(posixPaths.resolve(folder, path)),
       sleep,
-      takesNoTurns: currentCommand().takesNoTurns,
+      takesNoTurns,
     });
     this.runningTools++;
     const readLine: Streams['readLine'] = async (prompt, meanwhile) => {
       const line = await currentHost().terminal.readLine(prompt, meanwhile);
       return this.lifetime.hasEnded() ? undefined : line;
     };
-    const result = await runWithState(state, () =>
+    const result = await runWithInvocation(state, () =>
       context.runAsProgram(name, this.withDiskPaths(argv, folder), { readLine, ...streams }),
     ).finally(() => this.runningTools--);
     context.streams.notes.inner.push(result);
@@ -207,8 +213,8 @@ export class ContainerShell {
   /** The shell asks inside the container, but the answers come from the cluster's file. */
   private containerDisks(): ShellDisks {
     const { nodeId } = this.container;
-    const disks = shellDisks(this.context.streams.output, nodeId);
-    const ask = <T>(question: () => T) => (nodeId === undefined ? undefined : runWithState(this.outer, question));
+    const disks = shellDisks(this.context.streams, nodeId);
+    const ask = <T>(question: () => T) => (nodeId === undefined ? undefined : runWithInvocation(this.outer, question));
     return {
       canBeEntered: true,
       dirs: () => ({ paths: ask(disks.dirs)?.paths ?? [], relativeTo: '/' }),
@@ -228,7 +234,7 @@ export class ContainerShell {
 
   /** The variables of the container do not choose the language. */
   private localized(message: Message): string {
-    return runWithState(this.outer, () => localized(this.context, message));
+    return runWithInvocation(this.outer, () => localized(this.context, message));
   }
 
   private newSession(): ShellSession {
@@ -242,15 +248,15 @@ export class ContainerShell {
       tools: {
         names: [],
         find: (command, place) => this.findTool(command, place),
-        run: (call, streams) => this.runToolInContainer(call.name, call.argv, call, streams, currentCommand().sleep),
+        run: (call, streams, invocation) => this.runToolInContainer(call.name, call.argv, call, streams, invocation),
         disks: () => this.disks,
-        clock: () => runWithState(this.outer, () => shellClocks.container(this.context.streams.output)),
+        clock: () => runWithInvocation(this.outer, () => shellClocks.container(this.context.streams)),
       },
     });
   }
 
   /** A test or a lab ends a tool that waits for other commands, but it lets `sleep 1` pass. */
-  private readonly sleep: CommandState['sleep'] = async (ms, shouldWake) => {
+  private readonly sleep: Invocation['sleep'] = async (ms, shouldWake) => {
     if (!this.outer.isInner || this.runningTools > 0 || ms === 0) return this.lifetime.sleep(ms, shouldWake);
     this.sleptMs += ms;
     if (this.sleptMs > innerSleepLimitMs) return interruptedExitCode;

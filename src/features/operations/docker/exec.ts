@@ -1,5 +1,4 @@
 import { posixPaths } from '../../../host/memory/posixPaths';
-import { currentCommand } from '../../../host/process/commandState';
 import { withoutInput } from '../../../host/terminal/streams';
 import { type Container, isUp } from '../../../sim/model/containers';
 import { CliRefusal } from '../../common/command/context';
@@ -43,7 +42,7 @@ export function runIn(
 ): Promise<number> {
   const { context, line } = call;
   const variables = (options.get('--env') ?? []).map((word) => {
-    const [variable = '', value = currentCommand().environment[variable]] = word.split(/=(.*)/s);
+    const [variable = '', value = context.invocation.environment[variable]] = word.split(/=(.*)/s);
     return [variable, value] as const;
   });
   const folder = options.get('--workdir')?.at(-1);

@@ -1,6 +1,6 @@
 import { ClusterFileError } from '../../../host/files/fileErrors';
-import type { CommandState } from '../../../host/interfaces/processes';
-import { currentCommand, runWithState } from '../../../host/process/commandState';
+import type { Invocation } from '../../../host/interfaces/processes';
+import { runWithInvocation } from '../../../host/process/commandState';
 import { networkOfRun } from '../../../sim/model/clientLocations';
 import { type Container, containerNamed, isUp, signalCodes } from '../../../sim/model/containers';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
@@ -11,7 +11,6 @@ const pollMs = 200;
 
 /** Ends the process of a `docker exec` together with its container, as SIGKILL does. */
 export class ExecLifetime {
-  private readonly outer = currentCommand();
   private readonly path: string;
   private nextOffset: number;
   private checkedMs: number;
@@ -30,7 +29,7 @@ export class ExecLifetime {
   hasEnded(): boolean {
     if (this.isOver || networkOfRun(this.container.name) !== undefined) return this.isOver;
     try {
-      this.isOver = runWithState(this.outer, () =>
+      this.isOver = runWithInvocation(this.context.invocation, () =>
         this.context.withCluster(this.path, ({ view }) => this.hasStopped(view)),
       );
     } catch (error) {
@@ -41,13 +40,13 @@ export class ExecLifetime {
     return this.isOver;
   }
 
-  readonly sleep: CommandState['sleep'] = async (ms, shouldWake) => {
+  readonly sleep: Invocation['sleep'] = async (ms, shouldWake) => {
     const untilMs = this.context.wallClock() + ms;
     let isWoken = false;
     const wake = () => (isWoken ||= shouldWake?.() ?? false);
     let restMs = ms;
     do {
-      const signal = await this.outer.sleep(Math.min(restMs, pollMs), wake);
+      const signal = await this.context.invocation.sleep(Math.min(restMs, pollMs), wake);
       if (signal !== undefined) return signal;
       const isCheckDue = ms > 0 || this.context.wallClock() > this.checkedMs + pollMs;
       if (isCheckDue ? this.hasEnded() : this.isOver) return signalCodes.killed;

@@ -24,7 +24,7 @@ export async function runDockerProgram(
   streams: CommandStreams,
   openContext: (argv: readonly string[], commandWords: readonly string[]) => Promise<DockerContext>,
 ): Promise<number> {
-  if (name === clusterKindCommand) return clusterKindCodes[clusterKind(streams.output)];
+  if (name === clusterKindCommand) return clusterKindCodes[clusterKind(streams)];
   const { runDocker } = await import('./docker');
   const argv = dockerArguments(name, typed);
   const words = ['docker', ...(argv ?? [])];
@@ -33,10 +33,11 @@ export async function runDockerProgram(
     const report = mayReport(streams)
       ? dockerReporter({ streams, words, openContext: async () => context })
       : undefined;
-    const exitCode = await withRecorder(new CommandRecorder(words), () => runDocker(context, argv));
+    const recorder = new CommandRecorder(words, { deadline: streams.invocation.timeLimit?.deadline });
+    const exitCode = await withRecorder(streams.invocation, recorder, () => runDocker(context, argv));
     reportExitOfDocker(streams.notes, exitCode);
     await report?.(exitCode === 0);
-    if (exitCode === notFoundExitCode && currentHost().isInstalled && !mayBeFromCompose(context.path, streams.output))
+    if (exitCode === notFoundExitCode && currentHost().isInstalled && !mayBeFromCompose(context.path, streams))
       printHintLine(streams, localized(context, ['this shell never starts the real {0} again. Leave it: exit', name]));
     return exitCode;
   } catch (error) {

@@ -75,7 +75,7 @@ async function remove(
 ): Promise<void> {
   const { context, cause, line } = call;
   await runWaiting(removeContainers(context.open(), cause, namesOf(containers), choices));
-  forgetFiles(context.path, namesOf(containers));
+  forgetFiles(call.context.invocation, context.path, namesOf(containers));
   for (const each of containers.toReversed())
     if (line.isCompose && each.state !== 'removed' && isSimulated(each)) printProgress(call, each.name, 'Removed');
 }

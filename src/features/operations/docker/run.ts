@@ -61,7 +61,7 @@ function ofService(call: DockerCall, service: string): Template {
   const { line, project } = call;
   const [file, ...overrides] = line.files.length > 0 ? line.files : call.findFiles();
   const choices = { ...line, name: project.name, overrides, namedServices: [service] };
-  const { containers } = file === undefined ? project : readProject(file, choices).project;
+  const { containers } = file === undefined ? project : readProject(call.context.invocation, file, choices).project;
   const spec: ContainerSpec | undefined = containers.find((each) => each.service === service);
   if (!spec) throw new CliRefusal(['no such service: {0}', service]);
   requireSimulated(spec, project);

@@ -56,7 +56,7 @@ export async function up(call: DockerCall): Promise<number> {
   const words = call.parse(upOptions);
   const [file, ...overrides] = line.files;
   // A link has no disk on which to look for the files, so the stored command must name them.
-  const found = file === undefined && !isReplayed() ? call.findFiles() : [];
+  const found = file === undefined && !isReplayed(call.context.invocation) ? call.findFiles() : [];
   if (found.length > 0) {
     const options = found.flatMap((each) => ['-f', each]);
     return context.runAttached('docker', ['compose', ...options, ...line.start.slice(1), ...line.words]);
@@ -184,6 +184,7 @@ function* apply(
   // An image's own volumes outlive a replacement, so a forced one is a restart.
   if (isForced) yield* stopContainers(session, cause, names);
   forgetFiles(
+    call.context.invocation,
     context.path,
     names.filter((name) => isForced || creations.get(name) !== 'unchanged'),
   );
@@ -207,7 +208,7 @@ function replaceCluster(
   chosen: readonly ContainerSpec[],
   words: ParsedWords,
 ): void {
-  if (isReplayed()) throw new CliRefusal(['A link cannot replace its cluster']);
+  if (isReplayed(call.context.invocation)) throw new CliRefusal(['A link cannot replace its cluster']);
   const { context, cause } = call;
   const { path, wallClock } = context;
   const names = chosen.map(({ name }) => name);

@@ -1,6 +1,5 @@
 import { runWaiting } from '../../../base/waiting';
 import { currentHost } from '../../../host/host';
-import { currentCommand } from '../../../host/process/commandState';
 import { requireRestartable, restartInTurn } from '../../../sim/operations/restart';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { localized } from '../../common/command/language';
@@ -31,7 +30,7 @@ export async function restartBrokers(
     );
     context.flush();
   };
-  const releaseSignals = currentCommand().ownsProcess ? processes.beforeSignalEnd(sayWhatIsLeft) : undefined;
+  const releaseSignals = context.invocation.ownsProcess ? processes.beforeSignalEnd(sayWhatIsLeft) : undefined;
   const problem = await restartInTurn(ids, {
     read: (action) => session.read(action),
     stop: async (id) => {

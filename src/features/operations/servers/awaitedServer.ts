@@ -1,4 +1,3 @@
-import { currentCommand } from '../../../host/process/commandState';
 import type { Refusal } from '../../../sim/cluster/nodes';
 import { describedNode } from '../../../sim/cluster/servers/describedNode';
 import { startProblem } from '../../../sim/cluster/servers/startProblems';
@@ -37,18 +36,18 @@ export async function waitForOtherServer(
   file: string,
   properties: ReadonlyMap<string, string>,
 ): Promise<number | undefined> {
-  if (currentCommand().isInner || isReplayed()) return undefined;
+  if (cli.invocation.isInner || isReplayed(cli.invocation)) return undefined;
   const findWait = () => peekAtCluster(cli.path, (view) => waitOf(view, file, properties));
   const wait = findWait();
   if (!wait) return undefined;
   // The other server may replace the cluster's file.
-  closeSessions();
+  closeSessions(cli.invocation);
   // A held hint would appear only after the wait.
   const { holdHint, ...streams } = cli.streams;
   printHintLine(streams, localized(cli, [hints[wait.server], Math.ceil(wait.timeoutMs / 1000)]));
   flushBeforeWait(cli.streams);
   for (let waitedMs = 0; waitedMs < wait.timeoutMs && findWait(); waitedMs += pollMs) {
-    const signalExitCode = await currentCommand().sleep(pollMs);
+    const signalExitCode = await cli.invocation.sleep(pollMs);
     if (signalExitCode !== undefined) return signalExitCode;
   }
   return undefined;

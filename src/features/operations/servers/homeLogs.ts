@@ -3,7 +3,6 @@ import { whyNotWritten } from '../../../host/files/fileErrors';
 import { fileSystem } from '../../../host/host';
 import type { SystemError } from '../../../host/interfaces/files';
 import { join } from '../../../host/paths';
-import { currentCommand } from '../../../host/process/commandState';
 import { containerNameOf } from '../../../sim/model/addresses';
 import { hasStartingNode } from '../../../sim/model/scriptedNodes';
 import { NodeLogs } from '../../../sim/nodeLogs/nodeLogs';
@@ -47,7 +46,7 @@ export async function withHomeLog(
 
 /** @param earlierLines the nodes' lines before a start with -daemon. The later ones become its console output */
 export function updateHomeLog(script: LogWriter, earlierLines?: readonly string[]): void {
-  closeSessions();
+  closeSessions(script.cli.invocation);
   writeBrokerLogs(script.cli, script.cli.path);
   inLogFolder(script, (folder) => {
     const lines = nodeLines(script);
@@ -87,9 +86,9 @@ export function zooKeeperLog(script: ScriptContext, isDaemon: boolean): (line: s
 
 /** Undefined if the servers' lines go to no file. */
 export function kafkaHomeOf({ cli }: LogWriter): string | undefined {
-  if (isReplayed() || containerNameOf(clientLocation()) !== undefined) return undefined;
+  if (isReplayed(cli.invocation) || containerNameOf(clientLocation()) !== undefined) return undefined;
   if (operatorFolderOf(cli.path) !== undefined) return undefined;
-  return kafkaHomeAround(currentCommand().folder) ?? kafkaHomeAround(cli.home);
+  return kafkaHomeAround(cli.invocation.folder) ?? kafkaHomeAround(cli.home);
 }
 
 /** Returns whether the logs were written. A server also starts if they cannot be written. */
@@ -121,7 +120,7 @@ const isEmpty = (folder: string): boolean => fileSystem().list(folder).every(isS
 /** The lines of all nodes in each file, with their failed starts. */
 function nodeLines({ cli }: LogWriter): Readonly<Record<LogFile, readonly string[]>> {
   const lines: Record<LogFile, string[]> = { 'server.log': [], 'controller.log': [], 'state-change.log': [] };
-  closeSessions();
+  closeSessions(cli.invocation);
   // The cluster may have been destroyed under a script in the foreground.
   if (!fileSystem().exists(cli.path)) return lines;
   const reader = readerOf([], logFiles, {}, ({ file }, text) => void lines[file].push(...text.split('\n')));

@@ -1,7 +1,7 @@
 import { unlessFailed } from '../../../base/unlessFailed';
 import { currentHost, fileSystem } from '../../../host/host';
 import { dirname, join } from '../../../host/paths';
-import { bashScriptAround, currentCommand } from '../../../host/process/commandState';
+import { bashScriptAround } from '../../../host/process/commandState';
 import { pollUntil } from '../../../host/process/pollUntil';
 import { serverProcessCommand } from '../../../host/process/serverProcess';
 import { wallClock } from '../../../host/process/wallClock';
@@ -48,12 +48,12 @@ export function isOver(view: ClusterView, { change, ids }: PendingChange): boole
 
 /** Call it after the change has begun. */
 export function leavePending(script: ScriptContext, session: ClusterSession, pending: PendingChange): void {
-  if (isReplayed()) return;
+  if (isReplayed(script.cli.invocation)) return;
   const { cli } = script;
   const hasLog = kafkaHomeOf(script) !== undefined;
   const isLive = session.clock().mode === 'live';
   // A simulated clock moves only in a command, and that command updates the log.
-  const needsProcess = !currentCommand().isInner && (pending.change === 'stop' || (hasLog && isLive));
+  const needsProcess = !script.cli.invocation.isInner && (pending.change === 'stop' || (hasLog && isLive));
   const name = `${pending.change}-${pending.ids.join()}`;
   const note = notePathOf(cli.path, name);
   if ((!hasLog && !needsProcess) || runningProcessOf(note) !== undefined) return;
@@ -62,7 +62,7 @@ export function leavePending(script: ScriptContext, session: ClusterSession, pen
     fileSystem().makeFolder(dirname(note), { recursive: true, mode: 0o755 });
     fileSystem().write(note, '');
     if (!needsProcess) return;
-    const ownerId = isLive ? 0 : (bashScriptAround()?.ownerId ?? currentHost().processes.ownId);
+    const ownerId = isLive ? 0 : (bashScriptAround(script.cli.invocation)?.ownerId ?? currentHost().processes.ownId);
     // Scripts search for this class and the file in the command line.
     const argv = [
       serverProcessCommand,

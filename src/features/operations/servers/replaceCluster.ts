@@ -55,11 +55,11 @@ export function switchCluster(
   script: ScriptContext,
   otherOf: (view: ClusterView) => OtherCluster | undefined,
 ): boolean {
-  if (isReplayed()) return false;
+  if (isReplayed(script.cli.invocation)) return false;
   const { path, wallClock, withCluster } = script.cli;
   const other = withCluster(path, (session) => session.read(otherOf));
   if (!other || currentActivity().recordsMoves) return false;
-  closeSessions();
+  closeSessions(script.cli.invocation);
   const snapshots = snapshotsOf(path).map(({ name }) => name);
   const restored = snapshots.find((name) => name === other.keptIn);
   const old = withCluster(path, (session) => session.read((view) => inheritanceOf(script, session, view, snapshots)));

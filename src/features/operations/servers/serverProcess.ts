@@ -1,7 +1,6 @@
 import { unlessFailed } from '../../../base/unlessFailed';
 import { currentHost, fileSystem } from '../../../host/host';
 import { holdPortIfFree } from '../../../host/node/sockets';
-import { currentCommand } from '../../../host/process/commandState';
 import { stopwatchMs } from '../../../host/process/wallClock';
 import { runningNodesByPort } from '../../../sim/model/openPorts';
 import type { ClusterView } from '../../../sim/model/turn';
@@ -27,7 +26,7 @@ export async function runServerProcess(cli: CliContext): Promise<number> {
   const read = <T>(action: (view: ClusterView) => T): T => cli.withCluster(cli.path, (session) => session.read(action));
   const ports = pending.change === 'stop' ? [...read(runningNodesByPort)] : [];
   await Promise.all(ports.filter(([, id]) => pending.ids.includes(id)).map(([port]) => holdPortIfFree(port)));
-  fileSystem().write(note, currentCommand().identity);
+  fileSystem().write(note, cli.invocation.identity);
   const endMs = stopwatchMs() + maxLifeMs;
   // With a simulated clock, the command that has moved it removes the note, and waits for the end of this process.
   const goesOn = () => (ownerId ? currentHost().processes.exists(ownerId) : !read((view) => isOver(view, pending)));

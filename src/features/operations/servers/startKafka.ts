@@ -1,7 +1,6 @@
 import type { JavaException } from '../../../base/jvm/exception';
 import { offeredCommand, offering, verbatim } from '../../../base/text/phrase';
 import { runWaiting } from '../../../base/waiting';
-import { currentCommand } from '../../../host/process/commandState';
 import { killedExitCode, signalExitCodes } from '../../../host/process/exitCodes';
 import type { KafkaStart } from '../../../kafka/tools/servers/servers';
 import { killNode, type Refusal, refused } from '../../../sim/cluster/nodes';
@@ -50,7 +49,7 @@ export async function startKafka(script: ScriptContext, start: KafkaStart): Prom
   if (signalExitCode !== undefined) return signalExitCode;
   switchCluster(script, (view) => otherClusterOf(view, describedNode(view, properties)));
   adoptClusterId(cli.open(), properties);
-  closeSessions();
+  closeSessions(script.cli.invocation);
   const session = cli.open();
   const described = () => session.read((view) => describedNode(view, properties));
   noticeRemovedDirs(cli, script.cause, session, ({ path }) => allDirsOf(described()).includes(path));
@@ -85,7 +84,7 @@ export async function startKafka(script: ScriptContext, start: KafkaStart): Prom
   if (zooKeeperOutage(session.view)) hintAtWait(script, session.view, node);
   else if (isSlow && isDaemon) leavePending(script, session, { change: 'start', ids: [node.id] });
   // In real time, a signal must reach the node during its start too. So the script follows the log at once.
-  else if (!isSlow || session.clock().mode !== 'live' || currentCommand().isInner)
+  else if (!isSlow || session.clock().mode !== 'live' || script.cli.invocation.isInner)
     await waitForStart(script, session, node.id);
   if (!log) {
     hintAtKill(script, session, node, before);
@@ -97,9 +96,9 @@ export async function startKafka(script: ScriptContext, start: KafkaStart): Prom
     log.printNewLines(view);
     return result;
   });
-  closeSessions();
+  closeSessions(script.cli.invocation);
   // The caller of an inner command waits for its end, and could never use the node.
-  if (currentCommand().isInner) return 0;
+  if (script.cli.invocation.isInner) return 0;
   return runInForeground(script, node.id, log).finally(untie);
 }
 
@@ -258,7 +257,7 @@ async function runInForeground(script: ScriptContext, id: number, log: ConsoleLo
     if (signalExitCode === signalExitCodes.SIGHUP && !script.hasTerminal) return signalExitCode;
     if (signalExitCode === killedExitCode) signalNodes(script, cli.open(), [id], killNode);
     else await shutDown(script, cli.open(), [id]);
-    closeSessions();
+    closeSessions(script.cli.invocation);
     printNewLines();
     return signalExitCode;
   }

@@ -32,7 +32,7 @@ export async function stopKafka(
   const selected = processes.filter(({ properties }) => isSelected(properties)).sort((a, b) => rank(a) - rank(b));
   const ids = selected.map(({ id }) => id);
   if (ids.length === 0) printHint(script, ['no running node has this node.id or exactly these process.roles']);
-  const signal = chosenSignal();
+  const signal = chosenSignal(script.cli.invocation);
   if (!signal.ok) return refuse(script, signal.error);
   if (signal.value !== 'stop') {
     signalNodes(script, session, ids, nodeActions[signal.value]);

@@ -1,6 +1,6 @@
-import { bashScriptAround, currentCommand } from '../../../host/process/commandState';
+import { bashScriptAround } from '../../../host/process/commandState';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
-import { currentRecorder, currentReplay } from '../../../storage/sessions/openSessions';
+import { recorderOf, replayOf } from '../../../storage/sessions/openSessions';
 import { currentActivity } from '../../common/activity/current';
 
 /**
@@ -8,13 +8,13 @@ import { currentActivity } from '../../common/activity/current';
  * script whose waits can move the clock. Otherwise the command itself moves the clock, so that the next one works.
  */
 export function returnsAtOnce(session: ClusterSession): boolean {
-  const result = currentReplay()?.hasMark('unawaited') ?? isInWaitingScript(session);
-  if (result) currentRecorder()?.noteUnawaited();
+  const result = replayOf(session.invocation)?.hasMark('unawaited') ?? isInWaitingScript(session);
+  if (result) recorderOf(session.invocation)?.noteUnawaited();
   return result;
 }
 
 function isInWaitingScript(session: ClusterSession): boolean {
-  const { caller, script } = currentCommand();
+  const { caller, script } = session.invocation;
   if (caller?.() !== 'script' || currentActivity().clusterId !== undefined) return false;
-  return session.clock().mode === 'live' || script !== undefined || bashScriptAround() !== undefined;
+  return session.clock().mode === 'live' || script !== undefined || bashScriptAround(session.invocation) !== undefined;
 }

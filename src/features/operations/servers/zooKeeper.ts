@@ -2,7 +2,6 @@ import { hasOldEffect } from '../../../base/oldEffects';
 import { err, ok, type Result } from '../../../base/result';
 import { logLine } from '../../../base/text/logLine';
 import { type Message, verbatim } from '../../../base/text/phrase';
-import { currentCommand } from '../../../host/process/commandState';
 import { killedExitCode, signalExitCodes } from '../../../host/process/exitCodes';
 import type { ZooKeeperStart } from '../../../kafka/tools/servers/servers';
 import type { OtherCluster } from '../../../sim/cluster/servers/freshStart';
@@ -93,12 +92,12 @@ export async function startZooKeeper(
   if (!started.ok) return refuse(script, started.error);
   const start = started.value;
   if (hasBrokers) await waitForBrokers(script, session, settings.get('dataDir')!);
-  closeSessions();
+  closeSessions(script.cli.invocation);
   markCreatedDirs(cli, cli.open(), [dataDir]);
-  closeSessions();
+  closeSessions(script.cli.invocation);
   for (const broker of earlyBrokers) await withHomeLog(script, broker.isDaemon, (each) => startKafka(each, broker));
-  closeSessions();
-  if (isDaemon || currentCommand().isInner) return 0;
+  closeSessions(script.cli.invocation);
+  if (isDaemon || script.cli.invocation.isInner) return 0;
   showAsStarted(script);
   const untie = tieToScript(script, { id: 'zookeeper', role: 'zookeeper', start });
   return runInForeground(script, start).finally(untie);
@@ -176,7 +175,7 @@ function otherClusterIn(view: ClusterView, path: string): OtherCluster | undefin
 }
 
 /** zookeeper-server-stop. Returns undefined if ZooKeeper does not run. */
-export function stopZooKeeper(script: ScriptContext, signal = chosenSignal()): number | undefined {
+export function stopZooKeeper(script: ScriptContext, signal = chosenSignal(script.cli.invocation)): number | undefined {
   const session = script.cli.open();
   if (!session.read(isRunning)) return undefined;
   if (!signal.ok) return refuse(script, signal.error);

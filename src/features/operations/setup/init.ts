@@ -127,7 +127,7 @@ function clusterBasics(
   options: InitOptions,
 ): Pick<NewCluster, 'seed' | 'clock' | 'timeZone' | 'startMs' | 'hostNames'> {
   // A copy describes one moment. With a clock that moves, its reassignments would finish by themselves.
-  const clock = options.clock ?? (options.like ? 'manual' : defaultClock());
+  const clock = options.clock ?? (options.like ? 'manual' : defaultClock(context.invocation));
   const { seed, timeZone, hostName: hostNames } = options;
   // Each run must give the same bytes, in every time zone.
   if (clock !== 'live')

@@ -39,7 +39,9 @@ export async function initFromCompose(
   common: ClusterBasics,
 ): Promise<void> {
   const choices = { profile: chosenProfile, overrides: defaultOverrides(file) };
-  const { project, notes } = quiet ? readProject(file, choices) : await readOfferingOlderImage(context, file, choices);
+  const { project, notes } = quiet
+    ? readProject(context.invocation, file, choices)
+    : await readOfferingOlderImage(context, file, choices);
   const profile = profiles[project.profile];
   const missingTopics = createPlannedCluster(path, planOf(project, common), context.wallClock, force);
   const { brokers, containers, blocked } = context.withCluster(path, (session) =>

@@ -3,8 +3,9 @@ import { unlessFailed } from '../../../base/unlessFailed';
 import { readUnreportedBytes } from '../../../host/files/wholeText';
 import { fileSystem, isInBox } from '../../../host/host';
 import type { SystemError } from '../../../host/interfaces/files';
+import type { Invocation } from '../../../host/interfaces/processes';
 import { basename, dirname, join } from '../../../host/paths';
-import { absolutePath, currentCommand } from '../../../host/process/commandState';
+import { absolutePath } from '../../../host/process/commandState';
 import type { Finding, ProjectFiles } from '../../../sim/model/composeFile';
 import { CliRefusal } from '../../common/command/context';
 import { findingsIn } from './findings';
@@ -61,7 +62,12 @@ export function defaultOverrides(path: string): readonly string[] {
 }
 
 /** Reads compose files with their variables, and merges them. @throws CliRefusal */
-export function readComposeFiles(path: string, text: string, further: ComposeChoices): ComposeFiles {
+export function readComposeFiles(
+  invocation: Invocation,
+  path: string,
+  text: string,
+  further: ComposeChoices,
+): ComposeFiles {
   const besideFile = (name: string) => pathBeside(path, name);
   // Reading a device or a pipe might never end.
   const readFile = (name: string) => (isFile(besideFile(name)) ? bytesOfFile(besideFile(name)) : undefined);
@@ -69,7 +75,7 @@ export function readComposeFiles(path: string, text: string, further: ComposeCho
     const bytes = readFile(name);
     return bytes && userText(bytes, besideFile(name));
   };
-  const { environment } = currentCommand();
+  const { environment } = invocation;
   const givenValues = new Map<string, string>();
   const noted = (name: string, value: string | undefined) => {
     if (value) givenValues.set(name, value);

@@ -19,11 +19,11 @@ export async function readOfferingOlderImage(
   file: string,
   options: ReadOptions,
 ): Promise<ReadProject> {
-  const read = readProject(file, options);
+  const read = readProject(context.invocation, file, options);
   const container = read.project.containers.find(needsOlderImage);
   if (!container || !context.isInteractive || options.profile !== undefined) return read;
   context.err(localized(context, ['Today {0} has Kafka 4, which cannot use ZooKeeper.', container.image]));
   const question: Phrase = ['Start the file with Kafka 3.9, the last release with ZooKeeper?'];
   const isWanted = await confirm(context, question, /* defaultAnswer */ true);
-  return isWanted ? readProject(file, { ...options, profile: lastZooKeeperProfile }) : read;
+  return isWanted ? readProject(context.invocation, file, { ...options, profile: lastZooKeeperProfile }) : read;
 }

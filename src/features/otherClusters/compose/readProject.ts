@@ -3,6 +3,7 @@ import type { ProfileId } from '../../../base/profiles/profile';
 import { defaultProfileId, nearestProfile, profiles } from '../../../base/profiles/profiles';
 import type { Message } from '../../../base/text/phrase';
 import { reportFileRead } from '../../../host/files/wholeText';
+import type { Invocation } from '../../../host/interfaces/processes';
 import { atLine } from '../../../sim/model/composeFile';
 import { hostNamesOf, type KafkaProgram } from '../../../sim/model/containers';
 import { parseListeners, protocolOf } from '../../../sim/model/listeners';
@@ -36,10 +37,12 @@ export interface ReadOptions extends ComposeChoices {
  * Reads a compose file with its `.env` and the files that it mounts. A link gets only the resulting project.
  * @throws CliRefusal
  */
-export function readProject(path: string, options: ReadOptions = {}): ReadProject {
+export function readProject(invocation: Invocation, path: string, options: ReadOptions = {}): ReadProject {
   const text = textOfFile(path);
   const stored = storedProjectIn(text);
-  const result = stored ? { project: stored, notes: [] } : readNew(readComposeFiles(path, text, options), options);
+  const result = stored
+    ? { project: stored, notes: [] }
+    : readNew(readComposeFiles(invocation, path, text, options), options);
   reportFileRead(path, toBytes(projectText(result.project)));
   return result;
 }

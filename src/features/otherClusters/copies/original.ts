@@ -22,7 +22,7 @@ export async function readOriginal(
 ): Promise<SavedCluster> {
   const addresses = addressesIn(sources);
   if (addresses.every((each) => each !== undefined)) {
-    return (await import('./running/readRunning')).readRunningCluster(addresses, configFile);
+    return (await import('./running/readRunning')).readRunningCluster(context.invocation, addresses, configFile);
   }
   if (addresses.some(Boolean)) throw new CliRefusal(['--like takes either addresses (HOST:PORT) or files, not both']);
   if (configFile !== undefined) throw new CliRefusal(['--command-config needs a running cluster: --like HOST:PORT']);

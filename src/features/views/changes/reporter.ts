@@ -3,13 +3,12 @@ import { loadPaint } from '../../../base/text/paint';
 import { escapeControls } from '../../../base/text/visible';
 import { ClusterFileError } from '../../../host/files/fileErrors';
 import { commandListener } from '../../../host/process/commandState';
-import type { Streams } from '../../../host/terminal/streams';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { currentPaths } from '../../../storage/locations/clusterPaths';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
 import { withSession } from '../../../storage/sessions/openSessions';
 import { pathExists } from '../../../storage/store/clusterFile';
-import type { CliContext } from '../../common/command/context';
+import type { CliContext, CommandStreams } from '../../common/command/context';
 import { isFreePlay, reportSetting, showsReport } from '../../common/command/hints/freePlay';
 import { ignoreFailedSearch, printHintLine, showsHints } from '../../common/command/hints/hint';
 import { localized, userTranslator } from '../../common/command/language';
@@ -25,7 +24,7 @@ export type Reporter = (hasSucceeded: boolean) => Promise<void>;
 
 /** A command, as far as its report depends on it. */
 export interface ReportedCommand {
-  readonly streams: Streams;
+  readonly streams: CommandStreams;
   readonly words: readonly string[];
   /** Most commands have nothing to report, and then a tool needs no context. */
   readonly openContext: () => Promise<CliContext>;
@@ -63,7 +62,7 @@ function stateReporter(
   needsReport: (run: Run) => boolean,
 ): Reporter | undefined {
   const { streams, words } = command;
-  warnOfWrongSetting();
+  warnOfWrongSetting(command.streams);
   if (!showsReport(streams)) return lossReporter(command);
   const before = peek(streams, clusterStateOf);
   if (!before) return undefined;
@@ -109,7 +108,7 @@ export function lossReporter({ streams, words, openContext }: ReportedCommand): 
     });
     for (const finding of findings ?? []) {
       const context = await openContext();
-      if (reportSetting() !== 'always') printHintLine(streams, localized(context, finding.text));
+      if (reportSetting(streams.invocation) !== 'always') printHintLine(streams, localized(context, finding.text));
       else printReport(context, findingLines(finding, await reportCanvas(context, /* followsTool */ true)));
     }
   };
@@ -125,8 +124,8 @@ function clusterCheck(before: LossState, mayGoBack: boolean): (view: StoredClust
     currentPaths.path === path && view.clusterId === before.clusterId && (mayGoBack || hasContinued(view, before));
 }
 
-function warnOfWrongSetting(): void {
-  const setting = reportSetting();
+function warnOfWrongSetting(streams: CommandStreams): void {
+  const setting = reportSetting(streams.invocation);
   if (!['', 'always', 'never'].includes(setting))
     commandListener()?.warn(["KAFKA_LAB_REPORT must be always or never, not '{0}'. It is ignored.", setting]);
 }
@@ -134,7 +133,7 @@ function warnOfWrongSetting(): void {
 /** A report that the user has asked for does not depend on the window. */
 async function reportCanvas(context: CliContext, followsTool: boolean): Promise<ReportCanvas> {
   const { columns, rows } = reportSize;
-  const fitsWindow = reportSetting() !== 'always';
+  const fitsWindow = reportSetting(context.invocation) !== 'always';
   return {
     paint: await loadPaint(context.errorColour),
     translate: userTranslator(context),
@@ -159,7 +158,7 @@ function hasOtherCommandActed(view: StoredCluster, before: LossState, words: rea
 }
 
 /** Reads the cluster without running a timer, so that the effects of the due ones count as the command's. */
-function peek<T>(streams: Streams, read: (session: ClusterSession) => T): T | undefined {
+function peek<T>(streams: CommandStreams, read: (session: ClusterSession) => T): T | undefined {
   return withOwnSession(streams, (session) =>
     session.store.withReadableErrors(() => {
       session.store.begin('read');
@@ -173,9 +172,9 @@ function peek<T>(streams: Streams, read: (session: ClusterSession) => T): T | un
 }
 
 /** This session is no part of the command, so `undo` and links do not see it. */
-function withOwnSession<T>({ output }: Streams, action: (session: ClusterSession) => T): T | undefined {
+function withOwnSession<T>(streams: CommandStreams, action: (session: ClusterSession) => T): T | undefined {
   try {
-    return pathExists(currentPaths.path) ? withSession(currentPaths.path, output, action) : undefined;
+    return pathExists(currentPaths.path) ? withSession(currentPaths.path, streams, action) : undefined;
   } catch (error) {
     // The command itself names a damaged file.
     return error instanceof ClusterFileError ? undefined : ignoreFailedSearch(error);

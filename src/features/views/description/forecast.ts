@@ -56,12 +56,12 @@ const maxSteps = 40;
  * @param opened the caller's session of that file, which saves opening it again
  */
 export async function forecastOf(
-  context: Pick<CliContext, 'path' | 'withCluster'>,
+  context: Pick<CliContext, 'path' | 'withCluster' | 'invocation'>,
   path = context.path,
   opened?: ClusterSession,
 ): Promise<Forecast> {
   // Nobody reads the screens of a replay.
-  if (isReplayed()) return noChange;
+  if (isReplayed(context.invocation)) return noChange;
   const look = (session: ClusterSession) =>
     session.read((view) => {
       const mayChange = hasChangingTimer(view) && hasTrouble(view);

@@ -4,9 +4,9 @@ import type { Server } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
 import { type Phrase, PhraseError, phraseOf } from '../../../base/text/phrase';
 import { ClusterFileError } from '../../../host/files/fileErrors';
-import type { CommandState } from '../../../host/interfaces/processes';
+import type { Invocation } from '../../../host/interfaces/processes';
 import { createTcpServer } from '../../../host/node/sockets';
-import { runWithState } from '../../../host/process/commandState';
+import { runWithInvocation } from '../../../host/process/commandState';
 import { wallClock } from '../../../host/process/wallClock';
 import { Output } from '../../../host/terminal/output';
 import { firstBrokerPort, firstControllerPort } from '../../../sim/cluster/newNodes';
@@ -39,7 +39,7 @@ export class ClusterPorts {
 
   /** @param state the state of the server, which is a command of its own */
   constructor(
-    private readonly state: CommandState,
+    private readonly state: Invocation,
     private readonly packageFolder: string,
     private readonly warn: (problem: Phrase) => void,
   ) {}
@@ -60,7 +60,7 @@ export class ClusterPorts {
   releaseFile(): void {
     this.running?.server.stop();
     this.running = undefined;
-    runWithState(this.state, closeSessions);
+    runWithInvocation(this.state, () => closeSessions(this.state));
   }
 
   /** Opens and closes ports to match the running nodes. The server would notice a change too, but only later. */
@@ -108,16 +108,16 @@ export class ClusterPorts {
 
   private async openPorts(): Promise<void> {
     const { server } = this.running ?? this.start();
-    runWithState(this.state, () => server.start());
+    runWithInvocation(this.state, () => server.start());
     // Node opens a port on an IP address, or reports the failure, before it runs this.
     await setImmediate();
   }
 
   /** Opens the cluster's file unless it is open, and sets the clock's mode. */
   private start(): NonNullable<ClusterPorts['running']> {
-    this.running ??= runWithState(this.state, () => {
+    this.running ??= runWithInvocation(this.state, () => {
       const output = new Output((_stream, bytes) => this.warn(Buffer.from(bytes).toString().trimEnd()));
-      const session = openSession(currentPaths.path, output, cause.words);
+      const session = openSession(currentPaths.path, { invocation: this.state, output }, cause.words);
       const options = { isReadOnly: false, listenAddress, host: undefined, portOffset: this.portOffset };
       const context = { packageFolder: this.packageFolder, wallClock };
       return { session, server: createWireServer(session, cause, context, options, this.events()) };

@@ -2,7 +2,7 @@ import { setImmediate, setTimeout } from 'node:timers/promises';
 import { createContext, Script } from 'node:vm';
 import { DeadlineReached } from '../../../base/deadline';
 import type { WorkBudget } from '../../../base/workBudget';
-import type { CommandState } from '../../../host/interfaces/processes';
+import type { Invocation } from '../../../host/interfaces/processes';
 import { signalExitCodes } from '../../../host/process/exitCodes';
 import { useBudgets } from '../../../host/process/replayBudget';
 import { stopwatchMs } from '../../../host/process/wallClock';
@@ -27,7 +27,7 @@ export class ScriptTimeout extends Error {
 
 const callOfCalculate = new Script('calculate()');
 
-/** The real time that a script may take. It and its functions belong into the script's `CommandState`. */
+/** The real time that a script may take. It and its functions belong into the script's `Invocation`. */
 export class ScriptLimit implements WorkBudget {
   isReached = false;
   private readonly endMs: number;
@@ -54,7 +54,7 @@ export class ScriptLimit implements WorkBudget {
     return () => setImmediate();
   }
 
-  readonly sleep: CommandState['sleep'] = async (ms) => {
+  readonly sleep: Invocation['sleep'] = async (ms) => {
     this.isReached ||= stopwatchMs() >= this.endMs;
     await (ms > 0 ? setTimeout(Math.min(ms, realPauseMs)) : setImmediate());
     return this.isReached ? signalExitCodes.SIGTERM : undefined;

@@ -5,14 +5,14 @@ import { unlessFailed } from '../../../base/unlessFailed';
 import type { SimulatedComputer } from '../../../host/box/computer';
 import { makeScratchFolder } from '../../../host/files/scratchFolder';
 import { currentHost, fileSystem } from '../../../host/host';
-import type { CommandState, Environment, ProgramSupport } from '../../../host/interfaces/processes';
+import type { Environment, Invocation, ProgramSupport } from '../../../host/interfaces/processes';
 import type { ToolCall, ToolResult } from '../../../host/interfaces/shell';
 import { join } from '../../../host/paths';
-import { currentCommand, innerCommandState, runWithState } from '../../../host/process/commandState';
+import { innerInvocation, runWithInvocation } from '../../../host/process/commandState';
 import { containerFilesVariable } from '../../../host/process/dockerNames';
 import { interruptedExitCode } from '../../../host/process/exitCodes';
 import { Output } from '../../../host/terminal/output';
-import type { Streams } from '../../../host/terminal/streams';
+import type { RunningCommand, Streams } from '../../../host/terminal/streams';
 import { clusterFileIn, homeFolderName } from '../../../storage/locations/clusterPaths';
 import { closeIdleFiles, KeptFile } from '../../../storage/store/keptFile';
 import { scriptClockIfReadable } from '../../common/command/scripts/shellClock';
@@ -42,7 +42,7 @@ type Warn = (message: string) => void;
 
 /** Runs kafka-lab or a Kafka tool in this process, and returns its output. */
 type RunCaptured = (
-  state: CommandState,
+  state: Invocation,
   call: Pick<ToolCall, 'name' | 'argv' | 'input' | 'language'>,
 ) => Promise<ToolResult>;
 
@@ -136,7 +136,7 @@ class TestCluster implements ClusterMethods {
     const result = await withTranslatedErrors(language, () => {
       const call = parseCommand(command);
       checkOptions('run', options, runOptionTypes);
-      const [state, input] = [this.commandState(call.from), Buffer.from(options.input ?? '')];
+      const [state, input] = [this.invocation(call.from), Buffer.from(options.input ?? '')];
       return this.enqueue(() => this.runNow(state, { ...call, input, language: language ?? 'en' }));
     });
     // We end a command that would wait for ever, so that is no failure.
@@ -173,7 +173,7 @@ class TestCluster implements ClusterMethods {
       this.programs ??= new ProgramEnvironment(folder, this.support.programs, variables, this.ownVariables);
       this.keptFile.close();
       if (!this.isRunning) this.prepareForPrograms();
-      const TZ = runWithState(this.commandState(), () => scriptClockIfReadable(new Output(() => undefined)))?.timeZone;
+      const TZ = this.ask(scriptClockIfReadable)?.timeZone;
       return { ...this.programs.addedTo(callers), ...(TZ && { TZ }) };
     } catch (error) {
       throw translated(error, this.language);
@@ -185,7 +185,7 @@ class TestCluster implements ClusterMethods {
       checkOptions('serve', options, serveOptionTypes);
       return this.enqueue(() => {
         const translate = translatorFor(this.language);
-        this.ports ??= new ClusterPorts(this.commandState(), currentHost().packageFolder, (each) =>
+        this.ports ??= new ClusterPorts(this.invocation(), currentHost().packageFolder, (each) =>
           this.warn(translate(each)),
         );
         return this.ports.open(options.clock);
@@ -228,13 +228,13 @@ class TestCluster implements ClusterMethods {
   private prepareForPrograms(): void {
     if (!this.programs) return;
     this.programs.forgetClockMode();
-    const kind = runWithState(this.commandState(), () => clusterKind(new Output(() => undefined)));
+    const kind = this.ask(clusterKind);
     if (kind === 'compose') this.programs.simulateDocker();
   }
 
-  private async runNow(given: CommandState, call: Call & { input: Uint8Array; language: string }): Promise<RunResult> {
+  private async runNow(given: Invocation, call: Call & { input: Uint8Array; language: string }): Promise<RunResult> {
     const { computer } = this;
-    const state = computer ? { ...given, readFile: (path: string) => readInRun(computer, path) } : given;
+    const state = computer ? { ...given, readFile: (path: string) => readInRun(computer, given.folder, path) } : given;
     this.prepareFile(call);
     const { texts, exitCode } = await this.support.runCaptured(state, call);
     await this.ports?.update();
@@ -245,15 +245,21 @@ class TestCluster implements ClusterMethods {
   private async shellNow(text: string, options: ShellOptions): Promise<ScriptResult> {
     this.computer ??= testComputer(this.folder, this.keptFile);
     const { processes } = currentHost();
-    const outside = this.stateIn({ folder: this.folder, environment: {} }, undefined);
+    const outside = this.invocationIn({ folder: this.folder, environment: {} }, undefined);
     const runCall = async (written: Call, streams: Streams) => {
       const call = this.withOwnInit(written);
-      processes.runWithState(outside, () => this.prepareFile(call));
+      processes.runWithInvocation(outside, () => this.prepareFile(call));
       const result = await this.support.runAsProgram(call.name, call.argv, streams);
-      await processes.runWithState(outside, () => this.ports?.update());
+      await processes.runWithInvocation(outside, () => this.ports?.update());
       return result;
     };
-    return this.computer.run(() => runTestScript(runCall, text, options));
+    return this.computer.run((invocation) => runTestScript(invocation, runCall, text, options));
+  }
+
+  /** Reads the cluster between two calls, without its notices. */
+  private ask<T>(question: (command: RunningCommand) => T): T {
+    const invocation = this.invocation();
+    return runWithInvocation(invocation, () => question({ invocation, output: new Output(() => undefined) }));
   }
 
   private prepareFile(call: Call): void {
@@ -278,19 +284,19 @@ class TestCluster implements ClusterMethods {
   }
 
   /** A command finds the caller's files by relative paths. */
-  private commandState(from?: string): CommandState {
-    return this.stateIn(currentCommand(), from);
+  private invocation(from?: string): Invocation {
+    return this.invocationIn(currentHost().processes.ownCommand, from);
   }
 
   /** A command does not use the user's clusters, labs and settings. */
-  private stateIn(place: Pick<CommandState, 'folder' | 'environment'>, from: string | undefined): CommandState {
+  private invocationIn(place: Pick<Invocation, 'folder' | 'environment'>, from: string | undefined): Invocation {
     const environment = {
       ...place.environment,
       KAFKA_LAB_HOME: join(this.folder, homeFolderName),
       KAFKA_LAB_FROM: from,
       ...this.ownVariables,
     };
-    const state = innerCommandState({ folder: place.folder, environment, ownsProcess: false });
+    const state = innerInvocation({ folder: place.folder, environment, ownsProcess: false });
     return { ...state, environment: { ...state.environment, ...this.reportVariables() } };
   }
 

@@ -3,7 +3,7 @@ import { SimulatedComputer } from '../../../host/box/computer';
 import { readFileFromDisk } from '../../../host/files/wholeText';
 import { currentHost, fileSystem } from '../../../host/host';
 import { join } from '../../../host/paths';
-import { absolutePath, currentCommand } from '../../../host/process/commandState';
+import { absolutePath } from '../../../host/process/commandState';
 import { containerFilesVariable } from '../../../host/process/dockerNames';
 import { homeFolderName } from '../../../storage/locations/clusterPaths';
 import type { KeptFile } from '../../../storage/store/keptFile';
@@ -36,10 +36,10 @@ export function testComputer(folder: string, keptFile: KeptFile, borrowed?: Borr
 }
 
 /** Reads a file for `cluster.run`: the test's file, or else the script's file with this path. */
-export function readInRun({ mounts }: SimulatedComputer, path: string): Uint8Array {
+export function readInRun({ mounts }: SimulatedComputer, folder: string, path: string): Uint8Array {
   const { sep } = currentHost().paths;
   const absolute = absolutePath(path);
-  const prefix = currentCommand().folder + sep;
+  const prefix = folder + sep;
   // Windows puts a drive before a path such as /tmp/plan.json.
   const typed = absolute.startsWith(prefix) ? absolute.slice(prefix.length) : absolute.replace(/^[a-z]:/i, '');
   const ofScript = mounts.real(typed.replaceAll(sep, '/'));

@@ -4,16 +4,16 @@ import { translatorFor } from '../../../base/text/language';
 import { shellText } from '../../../base/text/shell';
 import { userText, withPlainLines } from '../../../base/text/userText';
 import { currentHost } from '../../../host/host';
-import type { Environment } from '../../../host/interfaces/processes';
+import type { Environment, Invocation } from '../../../host/interfaces/processes';
 import type { ShellDisks, StubCall } from '../../../host/interfaces/shell';
-import { changedState, currentCommand, runWithState } from '../../../host/process/commandState';
+import { changedInvocation, runWithInvocation, withVariables } from '../../../host/process/commandState';
 import { interruptedExitCode } from '../../../host/process/exitCodes';
 import { Collector } from '../../../host/shell/channels';
 import { optionsInFirstLine } from '../../../host/shell/commands/scripts';
 import type { Context } from '../../../host/shell/context';
 import { type SessionOptions, ShellSession } from '../../../host/shell/shellSession';
 import { Output } from '../../../host/terminal/output';
-import { capturingStreams, type Streams } from '../../../host/terminal/streams';
+import { capturingStreams, type RunningCommand, type Streams } from '../../../host/terminal/streams';
 import { toolNames } from '../../../kafka/tools/registry';
 import { shellAdvice } from '../../common/command/scripts/setUpAdvice';
 import { shellClocks } from '../../common/command/scripts/shellClock';
@@ -40,7 +40,12 @@ export function scriptText(script: string | Uint8Array): string {
 }
 
 /** Runs the script of `cluster.shell` in a new shell. @throws ScriptTimeout */
-export async function runTestScript(runCall: RunCall, text: string, options: ShellOptions): Promise<ScriptResult> {
+export async function runTestScript(
+  invocation: Invocation,
+  runCall: RunCall,
+  text: string,
+  options: ShellOptions,
+): Promise<ScriptResult> {
   const { input = '', language = 'en', args = [], env = {}, timeoutMs = defaultTimeoutMs } = options;
   const printed = { 1: new Collector(), 2: new Collector() };
   const output = new Output((stream, bytes) => printed[stream].write(new Uint8Array(bytes)));
@@ -53,8 +58,14 @@ export async function runTestScript(runCall: RunCall, text: string, options: She
     hasEndedTool ||= result.exitCode === interruptedExitCode;
     return result;
   };
-  const session = testShell(runNotingEnd, output, { variables: Object.fromEntries(variables) });
-  const exitCode = await runInTestShell(session, { name: 'script', text, args: args.map(String) }, streams, limit);
+  const session = testShell(runNotingEnd, { invocation, output }, { variables: Object.fromEntries(variables) });
+  const exitCode = await runInTestShell(
+    invocation,
+    session,
+    { name: 'script', text, args: args.map(String) },
+    streams,
+    limit,
+  );
   const texts = { stdout: toText(printed[1].bytes()), stderr: toText(printed[2].bytes()) };
   const isEndedByUs = hasEndedTool && exitCode === interruptedExitCode && !session.stopsAtFailure;
   if (!limit.isReached) return { ...texts, exitCode, hasFailed: exitCode !== 0 && !isEndedByUs };
@@ -72,7 +83,11 @@ interface TestShellOptions extends Pick<SessionOptions, 'watcher'> {
 }
 
 /** A new shell for `cluster.shell` or `kafka-lab test`, on the current simulated computer. */
-export function testShell(runCall: RunCall, output: Output, options: TestShellOptions): ShellSession {
+export function testShell(
+  runCall: RunCall,
+  { invocation, output }: RunningCommand,
+  options: TestShellOptions,
+): ShellSession {
   const system = currentHost();
   // A script may remove them, so each script creates them.
   for (const folder of [system.user.homeFolder, system.user.tempFolder])
@@ -81,16 +96,16 @@ export function testShell(runCall: RunCall, output: Output, options: TestShellOp
     system,
     folder: options.folder ?? system.user.homeFolder,
     watcher: options.watcher,
-    environment: { ...currentCommand().environment, ...options.variables },
+    environment: { ...invocation.environment, ...options.variables },
     isInteractive: false,
     simulatesTime: true,
     tools: {
       names: ['kafka-lab', ...toolNames],
       run: (call, streams) => runToolOnTestCluster(runCall, call, streams),
       simulatesDocker: () => true,
-      disks: () => disksOf(shellDisks(output)),
-      servers: async () => inCluster(() => shellServers(output)),
-      clock: () => inCluster(() => shellClocks.test(output)),
+      disks: (command) => disksOf(shellDisks({ ...command, output })),
+      servers: async () => inCluster((own) => shellServers({ invocation: own, output })),
+      clock: () => inCluster((own) => shellClocks.test({ invocation: own, output })),
     },
   });
 }
@@ -105,14 +120,15 @@ interface ShellScript {
 
 /** Runs a script in a shell from `testShell`, and returns its exit code. */
 export function runInTestShell(
+  invocation: Invocation,
   session: ShellSession,
   { name, text, args, setUp }: ShellScript,
   streams: Streams,
   limit: ScriptLimit,
 ): Promise<number> {
   const { sleep, runWithinLimit } = limit;
-  const state = changedState(currentCommand(), { ownsProcess: false, sleep, runWithinLimit, workBudget: limit });
-  return runWithState(state, async () => {
+  const state = changedInvocation(invocation, { ownsProcess: false, sleep, runWithinLimit, workBudget: limit });
+  return runWithInvocation(state, async () => {
     const failure = await session.run(shellText(['set', ...optionsInFirstLine(text), '--', ...args]), streams);
     return failure === 0 ? session.runScript(name, text, streams, setUp) : failure;
   }).finally(() => streams.output.flush());
@@ -129,9 +145,8 @@ async function runToolOnTestCluster(runCall: RunCall, call: StubCall, streams: S
 }
 
 /** The shell's own variables do not name the cluster. */
-export function inCluster<T>(action: () => T): T {
-  const command = currentCommand();
-  return runWithState(changedState(command, { environment: { ...command.environment, ...clusterVariables } }), action);
+export function inCluster<T>(action: (invocation: Invocation) => T): T {
+  return withVariables(clusterVariables, action);
 }
 
 function disksOf(disks: ShellDisks): ShellDisks {

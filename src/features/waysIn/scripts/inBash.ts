@@ -9,8 +9,9 @@ import {
 } from '../../../base/text/commandResult';
 import { shellQuote, shellText } from '../../../base/text/shell';
 import { currentHost, fileSystem } from '../../../host/host';
+import type { Environment } from '../../../host/interfaces/processes';
 import { basename, join } from '../../../host/paths';
-import { currentCommand, innerCommandState, runWithState } from '../../../host/process/commandState';
+import { innerInvocation, runWithInvocation } from '../../../host/process/commandState';
 import { optionsInFirstLine } from '../../../host/shell/commands/scripts';
 import { bytesOf, textOf } from '../../../host/shell/rawBytes';
 import { homeFolderName } from '../../../storage/locations/clusterPaths';
@@ -45,7 +46,7 @@ export const inBash: ScriptShell = async (context, script, { scratch }) => {
   for (const path of [results, setUpOutput]) files.write(path, '');
   files.write(start, startLines(script, scratch, setUpOutput, results).join('\n'));
   const environment = {
-    ...withoutUsersSettings(),
+    ...withoutUsersSettings(context.invocation.environment),
     ...choiceVariables(script),
     KAFKA_LAB_HOME: inScratch(homeFolderName),
     KAFKA_LAB_TEST_LANGUAGE: 'en',
@@ -68,8 +69,9 @@ export const inBash: ScriptShell = async (context, script, { scratch }) => {
   output.write(bytesOf(textOf(verdict.isInSetUp ? files.read(setUpOutput) : run.output).replaceAll(scratch, '')));
   output.isTooLong = run.exceededLimit === 'outputBytes';
   if (run.exceededLimit) verdict.fail(limitFailure(script, output));
-  const state = innerCommandState({ folder: scratch, environment, ownsProcess: false });
-  const readProblem = () => runWithState(state, () => currentClusterProblem(context.streams.output));
+  const state = innerInvocation({ folder: scratch, environment, ownsProcess: false });
+  const readProblem = () =>
+    runWithInvocation(state, () => currentClusterProblem({ invocation: state, output: context.streams.output }));
   verdict.endScript(run.exitCode, { clusterProblem: run.exitCode === 0 ? undefined : readProblem() });
   return { verdict, output, notes: [], notesForFailure: [], usedFiles: [], sourcedFiles: sourcedFilesOf(script) };
 };
@@ -80,9 +82,9 @@ function sourcedFilesOf({ text, setUp, folder }: TestScript): readonly string[] 
 }
 
 /** Only the permission to start real programs is meant for the script too. */
-function withoutUsersSettings(): Record<string, string | undefined> {
+function withoutUsersSettings(environment: Environment): Record<string, string | undefined> {
   const isKept = (name: string) => name === 'KAFKA_LAB_ALLOW' || !/^(?:KAFKA_LAB_|COLUMNS$|LANGUAGE$)/.test(name);
-  return Object.fromEntries(Object.entries(currentCommand().environment).filter(([name]) => isKept(name)));
+  return Object.fromEntries(Object.entries(environment).filter(([name]) => isKept(name)));
 }
 
 /**

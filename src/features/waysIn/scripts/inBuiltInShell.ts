@@ -4,7 +4,7 @@ import { Box, needPhrase } from '../../../host/box/box';
 import { relativePath } from '../../../host/files/relativePath';
 import { currentHost } from '../../../host/host';
 import { join } from '../../../host/paths';
-import { changedState, currentCommand, runWithState } from '../../../host/process/commandState';
+import { withVariables } from '../../../host/process/commandState';
 import { optionsInFirstLine, runSourced } from '../../../host/shell/commands/scripts';
 import type { Context } from '../../../host/shell/context';
 import { shellPath } from '../../../host/shell/shellPaths';
@@ -44,7 +44,7 @@ export const inBuiltInShell: ScriptShell = async (context, script, { scratch, ke
   });
   const watcher: ShellWatcher = new ShellWatcher(verdict, printed, {
     language: script.language,
-    clusterProblem: () => inCluster(() => currentClusterProblem(output)),
+    clusterProblem: () => inCluster((invocation) => currentClusterProblem({ invocation, output })),
     usersFileOf: (path) => {
       const absolute = borrowed?.sourceOf(computer.mounts.real(path));
       if (absolute === undefined) return undefined;
@@ -58,10 +58,8 @@ export const inBuiltInShell: ScriptShell = async (context, script, { scratch, ke
   watcher.shownFiles.set(script.name, script.path ?? script.name);
   const runCall: RunCall = async (call, streams) => {
     if (mayReplaceFile(call)) keptFile.release();
-    const command = currentCommand();
-    const environment = { ...command.environment, ...choiceVariables(script) };
     box.takeRefusal();
-    const result = await runWithState(changedState(command, { environment }), () =>
+    const result = await withVariables(choiceVariables(script), () =>
       context.runAsProgram(call.name, call.argv, streams),
     );
     const need = box.takeRefusal();
@@ -76,11 +74,11 @@ export const inBuiltInShell: ScriptShell = async (context, script, { scratch, ke
   };
   const setUp = script.setUp && setUpIn(script.setUp, watcher, verdict, printedBySetUp, script.folder!);
   keptFile.keep();
-  const exitCode = await computer.run(() => {
+  const exitCode = await computer.run((invocation) => {
     const folder = borrowed && `/${borrowedTop}/${BorrowedFolder.way}`;
     const streams = { ...capturingStreams(new Uint8Array(), () => undefined), output, language: 'en' };
-    const session = testShell(runCall, output, { folder, watcher });
-    return runInTestShell(session, { ...script, args: script.args ?? [], setUp }, streams, limit);
+    const session = testShell(runCall, { invocation, output }, { folder, watcher });
+    return runInTestShell(invocation, session, { ...script, args: script.args ?? [], setUp }, streams, limit);
   });
   if (limit.isReached) verdict.fail({ ...limitFailure(script, printed), place: watcher.placeOf(watcher.site) });
   verdict.endScript(exitCode, watcher.ending);

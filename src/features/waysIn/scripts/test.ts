@@ -6,7 +6,7 @@ import { userText } from '../../../base/text/userText';
 import { withWriteErrors } from '../../../host/files/fileErrors';
 import { currentHost, fileSystem } from '../../../host/host';
 import { dirname } from '../../../host/paths';
-import { absolutePath, currentCommand } from '../../../host/process/commandState';
+import { absolutePath } from '../../../host/process/commandState';
 import { stopwatchMs } from '../../../host/process/wallClock';
 import { fileBytes } from '../../common/command/arguments/fileBytes';
 import { writeOutput, writeUserFile } from '../../common/command/arguments/outputFile';
@@ -65,7 +65,7 @@ export async function runTests(context: CliContext, paths: readonly string[], op
       context.reportProgress({ task, ...(cases.length > 1 && { done: pending.length, total: cases.length }) });
     };
     const result = await testFile(context, { path, profile, setUp }, options, reportProgress);
-    if (pending.push(result) === longRunTests && currentCommand().ownsProcess)
+    if (pending.push(result) === longRunTests && context.invocation.ownsProcess)
       currentHost().processes.limitHeapGrowth(20);
     // A later script may read this file with `.`, and it is then no test.
     if (!result.hasNoCalls) finish(result);

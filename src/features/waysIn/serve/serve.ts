@@ -49,7 +49,8 @@ export async function serveCluster(context: CliContext, options: ServeOptions): 
       translate(['kafka-lab: {0} can be reached from other machines, and clients need no password', options.listen]),
     );
   const readCluster: ClusterSession['read'] = (action) =>
-    openSessions().at(-1)?.read(action) ?? context.withCluster(context.path, (each) => each.read(action));
+    openSessions(context.invocation).at(-1)?.read(action) ??
+    context.withCluster(context.path, (each) => each.read(action));
   const metrics = options.metrics === undefined ? undefined : new MetricsServer({ read: readCluster });
   if (metrics)
     context.out(translate(['Metrics for Prometheus: {0}', await metrics.start(options.metrics!, options.listen)]));
@@ -62,7 +63,7 @@ export async function serveCluster(context: CliContext, options: ServeOptions): 
     );
   printNoticeForClients(context);
   const warned = new Set<string>();
-  const served = new ServedPorts(context.path);
+  const served = new ServedPorts(context.path, context.invocation.identity);
   try {
     // While no node has a port, the file stays closed, so that a fresh start can replace it.
     while ((await serveOpenPorts(context, options, warned, served)) && (await context.pause(closedPollMs)) === 'slept');
@@ -79,7 +80,7 @@ async function serveOpenPorts(
   warned: Set<string>,
   served: ServedPorts,
 ): Promise<boolean> {
-  const session = openSessions().at(-1) ?? context.open();
+  const session = openSessions(context.invocation).at(-1) ?? context.open();
   const failures: Message[] = [];
   const { readOnly, listen: listenAddress, advertise: host, portOffset } = options;
   const ports = { isReadOnly: readOnly === true, listenAddress, host, portOffset };
@@ -96,12 +97,12 @@ async function serveOpenPorts(
   try {
     while (failures.length === 0 && server.hasPorts) {
       if ((await context.pause(pollMs)) !== 'slept') return false;
-      followForegroundScripts(context.path, context.streams.output);
+      followForegroundScripts(context.path, context.streams);
       warn();
     }
   } finally {
     server.stop();
-    closeSessions();
+    closeSessions(context.invocation);
   }
   if (failures[0] !== undefined) throw new CliRefusal(failures[0]);
   return true;

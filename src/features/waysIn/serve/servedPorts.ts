@@ -1,8 +1,8 @@
 import { unlessFailed } from '../../../base/unlessFailed';
 import { ownWriterId } from '../../../host/files/writerId';
 import { currentHost, fileSystem } from '../../../host/host';
+import type { Invocation } from '../../../host/interfaces/processes';
 import { dirname, join } from '../../../host/paths';
-import { currentCommand } from '../../../host/process/commandState';
 import { runningNodesByPort } from '../../../sim/model/openPorts';
 import { foregroundFolderOf } from '../../../storage/locations/clusterPaths';
 import { peekAtCluster } from '../../../storage/sessions/peekAtCluster';
@@ -21,9 +21,11 @@ const textOf = (ports: Iterable<number>): string => [...ports].sort((one, other)
 export class ServedPorts {
   private readonly open = new Set<number>();
   private readonly file: string;
-  private readonly identity = currentCommand().identity;
 
-  constructor(clusterPath: string) {
+  constructor(
+    clusterPath: string,
+    private readonly identity: string,
+  ) {
     this.file = join(foregroundFolderOf(clusterPath), ownWriterId() + ending);
     this.write();
   }
@@ -52,13 +54,13 @@ export class ServedPorts {
 }
 
 /** Waits in real time until each `serve` of this cluster has the ports of its running nodes. */
-export function waitForServedPorts(clusterPath: string): void {
+export function waitForServedPorts({ environment }: Invocation, clusterPath: string): void {
   const { processes } = currentHost();
   const wait = () => {
     for (let ms = 0; ms < maxWaitMs && isServeBehind(clusterPath); ms += pollMs) processes.sleepSync(pollMs);
   };
   if (!isServeBehind(clusterPath)) return;
-  const script = processes.scriptOnPath?.(currentCommand().environment.PATH ?? '');
+  const script = processes.scriptOnPath?.(environment.PATH ?? '');
   if (script) script.holdClock(wait);
   else wait();
 }

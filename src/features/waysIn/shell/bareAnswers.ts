@@ -35,7 +35,7 @@ export async function isAnswerWord(context: CliContext, line: string): Promise<b
   const isTopic = unlessFailed(() =>
     context.withCluster(context.path, (session) => session.read((view) => view.topic(line) !== undefined)),
   );
-  return isTopic === true && !commandNames.includes(line) && realToolOnPath(line) === undefined;
+  return isTopic === true && !commandNames.includes(line) && realToolOnPath(context.invocation, line) === undefined;
 }
 
 /** Follows "command not found". A line with an option or a part of the shell's language was meant as a command. */

@@ -1,5 +1,5 @@
 import { shellText } from '../../../base/text/shell';
-import { absolutePath, currentCommand } from '../../../host/process/commandState';
+import { absolutePath, ambientVariable } from '../../../host/process/commandState';
 import { currentActivity } from '../../common/activity/current';
 import { isInLabFolder, startFolder, startFolderVariable } from '../../common/activity/startFolder';
 
@@ -19,7 +19,7 @@ export class FolderMoves {
     this.visit = ownFolder === undefined ? undefined : { folder: ownFolder, from };
     const variables = [`${startFolderVariable}=${from}`];
     // A relative path would name another cluster after the move.
-    const home = currentCommand().environment.KAFKA_LAB_HOME;
+    const home = ambientVariable('KAFKA_LAB_HOME');
     if (home) variables.push(`KAFKA_LAB_HOME=${absolutePath(home)}`);
     return `${shellText(['export', ...variables])}; ${shellText(['cd', ownFolder ?? from])}`;
   }

@@ -1,25 +1,28 @@
 import type { Message } from '../../../base/text/phrase';
 import { simpleCommandsOf } from '../../../base/text/typedWords';
 import { fileSystem } from '../../../host/host';
+import type { Invocation } from '../../../host/interfaces/processes';
 import { absolutePath } from '../../../host/process/commandState';
 import { realToolOnPath } from '../../common/commandsOnPath/realTools';
 
 /** What to type in place of the programs of courses that these commands call, and that this computer lacks. */
-export function missingProgramHints(commands: string): readonly Message[] {
+export function missingProgramHints(invocation: Invocation, commands: string): readonly Message[] {
   const hints = new Map<string, Message>();
   for (const words of simpleCommandsOf(commands)) {
     const start = words.findIndex((word) => !beforeProgram.test(word));
     const [path = '', verb = ''] = start < 0 ? [] : words.slice(start);
     const hint = hintFor(path.replace(/^.*\//, ''), verb);
-    if (hint && !exists(path)) hints.set(hint.join(), hint);
+    if (hint && !exists(invocation, path)) hints.set(hint.join(), hint);
   }
   return [...hints.values()];
 }
 
 const beforeProgram = /^(?:sudo|nohup|time|exec|env|sh|bash|if|then|else|while|until|do|[!{]|\w+=.*)$/;
 
-function exists(program: string): boolean {
-  return program.includes('/') ? fileSystem().exists(absolutePath(program)) : realToolOnPath(program) !== undefined;
+function exists(invocation: Invocation, program: string): boolean {
+  return program.includes('/')
+    ? fileSystem().exists(absolutePath(program))
+    : realToolOnPath(invocation, program) !== undefined;
 }
 
 function hintFor(name: string, verb: string): Message | undefined {

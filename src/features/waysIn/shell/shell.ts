@@ -2,7 +2,7 @@ import { equalBytes, toBytes } from '../../../base/bytes';
 import { userText } from '../../../base/text/userText';
 import { currentHost } from '../../../host/host';
 import type { PromptShell, ScriptFile } from '../../../host/interfaces/shell';
-import { currentCommand } from '../../../host/process/commandState';
+import { exportAtPrompt } from '../../../host/process/commandState';
 import { ShellHistory } from '../../../storage/files/shellHistory';
 import { shortWords } from '../../common/activity/activity';
 import { currentActivity } from '../../common/activity/current';
@@ -47,9 +47,8 @@ export async function runShell(context: CliContext, ownHelp: OwnHelp): Promise<v
 /** The prompt of all activities. */
 export function runPrompt(context: CliContext, ownHelp: OwnHelp, guide: PromptGuide): Promise<void> {
   // For `LabOutput`. A variable also reaches the tools that run as processes of their own.
-  if (canOfferShell()) Object.assign(currentCommand().environment, { KAFKA_LAB_PROMPT: '1' });
-  if (context.chosenLanguage)
-    Object.assign(currentCommand().environment, { KAFKA_LAB_PROMPT_LANG: context.chosenLanguage });
+  if (canOfferShell()) exportAtPrompt({ KAFKA_LAB_PROMPT: '1' });
+  if (context.chosenLanguage) exportAtPrompt({ KAFKA_LAB_PROMPT_LANG: context.chosenLanguage });
   const tools = shellTools(context);
   return currentHost().shell.withPromptShell(tools, (bash) => promptLoop(ownHelp, context, bash, tools, guide));
 }
@@ -121,7 +120,8 @@ async function runScript(context: CliContext, input: Uint8Array, file?: ScriptFi
 /** The exit code does not show a missing program, because a pipe such as `jps | wc -l` succeeds. */
 function hintAtMissingPrograms(context: CliContext, commands: string): void {
   if (!showsHints(context.streams)) return;
-  for (const hint of missingProgramHints(commands)) printHintLine(context.streams, localized(context, hint));
+  for (const hint of missingProgramHints(context.invocation, commands))
+    printHintLine(context.streams, localized(context, hint));
   context.streams.output.flush();
 }
 

@@ -94,12 +94,12 @@ export function shellTools(context: CliContext): PromptTools {
       noteCall(call);
       return context.runAsProgram(call.name, call.argv, streams);
     },
-    simulatesDocker: (output) => {
-      expectsCompose ||= clusterKind(output) === 'compose';
+    simulatesDocker: (command) => {
+      expectsCompose ||= clusterKind(command) === 'compose';
       return expectsCompose;
     },
     disks: shellDisks,
-    servers: async (output) => shellServers(output),
+    servers: async (command) => shellServers(command),
     clock: currentHost().isInstalled ? shellClocks.user : shellClocks.page,
   };
 }

@@ -8,7 +8,7 @@ import { succeeds } from '../../../base/unlessFailed';
 import { ClusterFileError } from '../../files/fileErrors';
 import type { Environment } from '../../interfaces/processes';
 import type { ShellTools, StubCall } from '../../interfaces/shell';
-import { runWithState } from '../../process/commandState';
+import { currentCommand, runWithInvocation } from '../../process/commandState';
 import { containerFilesVariable, dockerNames } from '../../process/dockerNames';
 import { removeIfExists, removeTree } from '../removal';
 import { writeClockPrograms } from './clockPrograms';
@@ -93,7 +93,7 @@ function writeStubs(folder: string, tools: ShellTools, toolsFolder: string): { s
 
 /** Whether the current command's `docker` is simulated. If so, the guard learns it. */
 export function noticeCompose(tools: ShellTools, docker: DockerGuard): boolean {
-  const isSimulated = tools.simulatesDocker?.(tools.streams.output) ?? false;
+  const isSimulated = tools.simulatesDocker?.({ invocation: currentCommand(), output: tools.streams.output }) ?? false;
   if (isSimulated) docker.noteCompose();
   return isSimulated;
 }
@@ -110,12 +110,12 @@ async function answer(folder: string, pid: string, tools: ShellTools, docker: Do
   const isDocker = dockerNames.includes(call.name);
   const dockerVariables = isDocker && { [containerFilesVariable]: docker.containerFiles };
   const state = { ...stub.state(), environment: { ...call.environment, ...dockerVariables } };
-  const isCompose = () => runWithState(state, () => noticeCompose(tools, docker));
+  const isCompose = () => runWithInvocation(state, () => noticeCompose(tools, docker));
   const runsHere = stub.isRunning && !isOtherTerminal && !tools.needsOwnProcess(call) && (!isDocker || isCompose());
   let exitCode = 1;
   const restore = adoptProcessSettings(call);
   try {
-    if (runsHere) exitCode = (await runWithState(state, () => tools.run(call, stub.streams()))).exitCode;
+    if (runsHere) exitCode = (await runWithInvocation(state, () => tools.run(call, stub.streams(), state))).exitCode;
     if (call.name === 'kafka-lab' && bringsCluster.test(call.argv[0] ?? '')) isCompose();
   } finally {
     restore();

@@ -14,7 +14,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { shellQuote } from '../../../base/text/shell';
 import { splitShellWords } from '../../../base/text/typedWords';
 import { ChunkCollector } from '../../files/wholeText';
-import type { CommandState } from '../../interfaces/processes';
+import type { Invocation } from '../../interfaces/processes';
 import type { StubCall } from '../../interfaces/shell';
 import { localeLanguage } from '../../process/commandState';
 import { dockerNames } from '../../process/dockerNames';
@@ -149,7 +149,7 @@ export class ToolStub {
   }
 
   /** The state of the stub's process, for the command that runs in this process. */
-  state(): CommandState {
+  state(): Invocation {
     const { folder, environment } = this.call;
     const processId = Number(basename(this.at));
     return {

@@ -8,6 +8,7 @@ import { PhraseError } from '../../../base/text/phrase';
 import { shellQuote } from '../../../base/text/shell';
 import { unlessFailed } from '../../../base/unlessFailed';
 import type { PromptShell, Script, ShellTools } from '../../interfaces/shell';
+import { currentCommand } from '../../process/commandState';
 import { signalExitCodes } from '../../process/exitCodes';
 import { promptIdVariable } from '../caller';
 import { removeTree } from '../removal';
@@ -33,7 +34,9 @@ export async function runBashScript(script: Script, tools: ShellTools): Promise<
       BASH_ENV ? `BASH_ENV=${shellQuote(BASH_ENV)}; [ ! -r "$BASH_ENV" ] || . "$BASH_ENV"` : 'unset BASH_ENV',
       ...(usesCompose ? [dockerSetUp(server)] : []),
     ];
-    const TZ = unlessFailed(() => tools.clock?.(tools.streams.output))?.timeZone ?? process.env.TZ;
+    const TZ =
+      unlessFailed(() => tools.clock?.({ invocation: currentCommand(), output: tools.streams.output }))?.timeZone ??
+      process.env.TZ;
     const standIns = join(server.folder, 'stand-ins');
     writeRefusingStandIns(standIns, tools.streams.language);
     const setUpFile = join(server.folder, 'set-up');

@@ -1,9 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { currentHost } from '../../host';
-import type { CommandState, Environment } from '../../interfaces/processes';
+import type { Environment, Invocation } from '../../interfaces/processes';
 import type { Shell } from '../../interfaces/shell';
 import { portableShell } from '../../portableShell';
-import { changedState, currentCommand, runWithState } from '../../process/commandState';
+import { changedInvocation, currentCommand, runWithInvocation } from '../../process/commandState';
 import { shellPath } from '../../shell/shellPaths';
 import type { Sleep } from '../../shell/tasks';
 import { withTypedPaths } from '../../shell/typedPaths';
@@ -19,7 +19,8 @@ const portable = portableShell({
     return runLine(sleepUntilSignal).finally(forgetInterrupt);
   },
   programs: process.platform === 'win32' ? windowsPrograms : unixPrograms,
-  startProcess: (job) => void runWithState(changedState(currentCommand(), { sleep: sleepWithoutSignals }), job),
+  startProcess: (job) =>
+    void runWithInvocation(changedInvocation(currentCommand(), { sleep: sleepWithoutSignals }), job),
 });
 
 /** For a Unix without bash, such as Alpine. */
@@ -37,7 +38,7 @@ export const windowsShell: Shell = {
   get userShell() {
     return openShells > 0 ? 'bash' : 'windows';
   },
-  startForLab: (...settings) => runWithState(bashLikeState(), () => portable.startForLab(...settings)),
+  startForLab: (...settings) => runWithInvocation(bashLikeInvocation(), () => portable.startForLab(...settings)),
   runScript: (script, tools) => asUserShell(() => portable.runScript(script, tools)),
   withPromptShell: (tools, action) =>
     survivingInterrupts(() => asUserShell(() => portable.withPromptShell(tools, action))),
@@ -47,18 +48,18 @@ export const windowsShell: Shell = {
 async function asUserShell<T>(action: () => Promise<T>): Promise<T> {
   openShells++;
   try {
-    return await runWithState(bashLikeState(), action);
+    return await runWithInvocation(bashLikeInvocation(), action);
   } finally {
     openShells--;
   }
 }
 
-function bashLikeState(): CommandState {
+function bashLikeInvocation(): Invocation {
   const command = currentCommand();
   const { homeFolder } = currentHost().user;
   const isProcessEnvironment = command.environment === process.env;
   const variables = isProcessEnvironment ? withCapitalNames(command.environment) : command.environment;
-  return changedState(command, {
+  return changedInvocation(command, {
     environment: { ...variables, HOME: shellPath(currentHost(), variables.HOME ?? homeFolder) },
   });
 }

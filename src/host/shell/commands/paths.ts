@@ -15,7 +15,10 @@ const cd: Command = (context, args) => {
   if (name === undefined) throw new CommandError('OLDPWD not set');
   const path = hostPath(state, name);
   const simulated = new VisibleFiles(context).simulatedStatus(path);
-  if (simulated?.isDirectory() && !session.tools.disks?.(session.own.streams.output).canBeEntered)
+  if (
+    simulated?.isDirectory() &&
+    !session.tools.disks?.({ invocation: context.process, output: session.own.streams.output }).canBeEntered
+  )
     throw new CannotRun(`${name}: this shell cannot enter a folder on a simulated disk. Use: ls ${name}`);
   if (!(simulated ?? onFile(name, () => system.files.status(path))).isDirectory())
     throw new CommandError(`${name}: Not a directory`);

@@ -1,5 +1,5 @@
 import type { ServerProcess, ShellServers } from '../../interfaces/shell';
-import { runWithState } from '../../process/commandState';
+import { runWithInvocation } from '../../process/commandState';
 import { nullChannel } from '../channels';
 import { type Command, type Context, print, printError, printLines } from '../context';
 import { CommandError, ShellLimit, usageExitCode } from '../errors';
@@ -22,7 +22,9 @@ interface Process {
 /** The script's variables choose the cluster. */
 function askServers<T>({ session, state, process }: Context, ask: (servers: ShellServers) => T): Promise<T> {
   const command = { ...process, folder: state.folder, environment: state.variables.environment() };
-  return runWithState(command, () => session.tools.servers!(session.own.streams.output).then(ask));
+  return runWithInvocation(command, () =>
+    session.tools.servers!({ invocation: command, output: session.own.streams.output }).then(ask),
+  );
 }
 
 /** In a test or a lab, a start script returns when its server runs. `$!` must then stand for the server. */

@@ -28,7 +28,9 @@ export const rm: Command = async (context, args) => {
   }
   if (diskPaths.length === 0 && exitCode === 0) return runUtility(context, 'rm', args);
   // The simulated disks come first, because the real paths may include the cluster's file.
-  const removal = session.tools.disks!(session.own.streams.output).removal(diskPaths);
+  const removal = session.tools.disks!({ invocation: context.process, output: session.own.streams.output }).removal(
+    diskPaths,
+  );
   if (diskPaths.length > 0 && (await runner.runWords(context, removal)) !== 0) exitCode = 1;
   if (realOperands.length === 0) return exitCode;
   return (await runUtility(context, 'rm', [...flags, '--', ...realOperands])) || exitCode;

@@ -8,6 +8,7 @@ import { missingProgramHints } from '../../../features/waysIn/shell/missingProgr
 import { helpLines } from '../../../features/waysIn/shell/promptHelp';
 import { fileSystem } from '../../../host/host';
 import { dirname } from '../../../host/paths';
+import { currentCommand } from '../../../host/process/commandState';
 import { isTerminal } from '../../../host/shell/channels';
 import { type Command, type Context, printLines } from '../../../host/shell/context';
 import { CommandError, onFile, usageExitCode } from '../../../host/shell/errors';
@@ -87,7 +88,7 @@ function editableText(path: string): string | undefined {
 export async function unknownCommandAdvice(line: string, knownNames: readonly string[]): Promise<Message | undefined> {
   const name = /^([\p{L}\d-]+)(?:\.sh)?(?:\s|$)/u.exec(line)?.[1];
   if (name === undefined || knownNames.includes(name)) return undefined;
-  const [instead] = missingProgramHints(line);
+  const [instead] = missingProgramHints(currentCommand(), line);
   if (instead) return instead;
   const { similarNames } = await import('../../../base/text/similarNames');
   // Each short word is a part of some tool's name.

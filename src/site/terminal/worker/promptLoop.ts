@@ -14,6 +14,7 @@ import { homeFolder } from '../../../host/browser/browserHost';
 import { ProcessInterrupted, type ProcessPlace, runProcess } from '../../../host/browser/scheduler';
 import { currentHost, fileSystem } from '../../../host/host';
 import type { Random } from '../../../host/interfaces/shell';
+import { currentCommand } from '../../../host/process/commandState';
 import { interruptedExitCode, notFoundExitCode } from '../../../host/process/exitCodes';
 import { ShellSession } from '../../../host/shell/shellSession';
 import type { Streams } from '../../../host/terminal/streams';
@@ -59,7 +60,7 @@ export class PromptLoop {
         run: ({ name, argv }, streams) => runAsProgram(name, argv, streams),
         disks: shellDisks,
         clock: shellClocks.page,
-        simulatesDocker: (output) => clusterKind(output) === 'compose',
+        simulatesDocker: (command) => clusterKind(command) === 'compose',
       },
       extraPrograms: pagePrograms(link),
       startProcess: (action) => void runProcess(this.place(), action),
@@ -169,7 +170,7 @@ export class PromptLoop {
     const { output } = streams;
     try {
       return await runProcess(this.foregroundPlace(), async () => {
-        const result = await action(streams).finally(closeSessions);
+        const result = await action(streams).finally(() => closeSessions(currentCommand()));
         output.flush();
         return result;
       });

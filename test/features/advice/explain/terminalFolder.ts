@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { runCommand } from '../../../../src/entry/commands';
-import { innerCommandState, runWithState } from '../../../../src/host/process/commandState';
+import { innerInvocation, runWithInvocation } from '../../../../src/host/process/commandState';
 import { capturingStreams } from '../../../../src/host/terminal/streams';
 
 /** The count of folded warnings is no hint. */
@@ -41,12 +41,12 @@ export function terminalFolder() {
     });
     const environment = { HOME: folder, KAFKA_LAB_DEBUG: '1', KAFKA_LAB_REPORT: 'never', ...variables };
     const state = {
-      ...innerCommandState({ folder, environment, ownsProcess: false }),
+      ...innerInvocation({ folder, environment, ownsProcess: false }),
       environment,
       sleep,
     };
     const terminal = isTerminal && { isTerminal: (stream) => stream === 2 || (stream === 1 && showsOutput) };
-    const { exitCode } = await runWithState(state, () =>
+    const { exitCode } = await runWithInvocation(state, () =>
       runCommand(name, argv, { ...streams, language, shownColumns, ...terminal }),
     );
     streams.output.flush();

@@ -2,7 +2,7 @@ import { tmpdir } from 'node:os';
 import { expect, test } from 'vitest';
 import { english } from '../../../../src/base/text/phrase';
 import { Proofs } from '../../../../src/features/advice/tolerance/script/proofs';
-import { innerCommandState, runWithState } from '../../../../src/host/process/commandState';
+import { innerInvocation, runWithInvocation } from '../../../../src/host/process/commandState';
 import { shapeOf } from './smallClusterPlayer';
 
 const single = shapeOf('3.9-kraft replicas=1');
@@ -16,10 +16,10 @@ function simulator(failing: RegExp, { environment = {}, text = 'last' } = {}) {
     lines.push([name, ...argv].join(' '));
     return { exitCode: Number(failing.test(lines.at(-1)!)), texts: [{ text: 'first' }, { text: `${text}\n` }] };
   };
-  const proofs = new Proofs({ chosenLanguage: 'en', runCall });
-  const state = innerCommandState({ folder: tmpdir(), environment, ownsProcess: false });
+  const state = innerInvocation({ folder: tmpdir(), environment, ownsProcess: false });
+  const proofs = new Proofs({ chosenLanguage: 'en', runCall, invocation: state });
   return {
-    prove: (cell) => runWithState(state, () => proofs.prove(cell)),
+    prove: (cell) => runWithInvocation(state, () => proofs.prove(cell)),
     trialCount: () => lines.filter((line) => line.includes(' init ')).length,
   };
 }

@@ -7,7 +7,7 @@ import { ShownCommands } from '../../../../src/features/common/command/hints/sho
 import { withShownFolder } from '../../../../src/features/course/labs/running/sandbox';
 import { currentHost, useHost } from '../../../../src/host/host';
 import { portableShell } from '../../../../src/host/portableShell';
-import { currentCommand, localeLanguage, runWithState } from '../../../../src/host/process/commandState';
+import { currentCommand, localeLanguage, runWithInvocation } from '../../../../src/host/process/commandState';
 import { capturingStreams } from '../../../../src/host/terminal/streams';
 import { newFolder } from '../../../host/shell/testSession';
 
@@ -30,7 +30,7 @@ async function run(line: string, { input = Buffer.alloc(0), isTerminal = false }
   const streams = { ...captured, isTerminal: (stream: number) => isTerminal && stream !== 0 };
   const [name, ...argv] = line.split(' ');
   const state = { ...currentCommand(), folder, environment: { KAFKA_LAB_HOME: folder }, ownsProcess: false };
-  await runWithState(state, () => runCommand(name!, argv, streams));
+  await runWithInvocation(state, () => runCommand(name!, argv, streams));
   streams.output.flush();
   return printed;
 }
@@ -130,5 +130,5 @@ test.each([
   [{ LANG: 'en_US.UTF-8' }, 'en'],
   [{ LC_ALL: 'C' }, undefined],
 ])("the system's language gives way to %j", (environment, language) => {
-  expect(runWithState({ ...currentCommand(), environment }, () => localeLanguage(() => 'ko'))).toBe(language);
+  expect(runWithInvocation({ ...currentCommand(), environment }, () => localeLanguage(() => 'ko'))).toBe(language);
 });

@@ -16,6 +16,7 @@ import { cli } from '../../../../src/cli/cli';
 import type { CliContext } from '../../../../src/features/common/command/context';
 import { removeIfExists, removeTree } from '../../../../src/host/node/removal';
 import { execFileSync } from '../../../childProcess.mjs';
+import { plainCommand } from '../../../cli/plainCommand';
 import { hasFish, hasZsh } from '../../../machine';
 import { isRoot, projectFolder } from '../../../process/sandbox';
 
@@ -40,7 +41,7 @@ async function env(): Promise<{ readonly exitCode: number; readonly text: string
     argv: ['env'],
     path: join(home, 'cluster.db'),
     packageFolder: '/dev/null/kafka-lab',
-    streams: { isTerminal: () => false },
+    ...plainCommand(),
     out: (line: string) => lines.push(line),
     err: (line: string) => lines.push(line),
   } as unknown as CliContext;

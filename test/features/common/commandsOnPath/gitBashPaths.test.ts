@@ -3,12 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { withGitBashPathsRestored } from '../../../../src/features/common/commandsOnPath/gitBashPaths';
-import { innerCommandState, runWithState } from '../../../../src/host/process/commandState';
+import { innerInvocation } from '../../../../src/host/process/commandState';
 
 const restored = (environment, ...argv) =>
-  runWithState(innerCommandState({ folder: tmpdir(), environment, ownsProcess: false }), () =>
-    withGitBashPathsRestored(argv),
-  );
+  withGitBashPathsRestored(innerInvocation({ folder: tmpdir(), environment, ownsProcess: false }), argv);
 
 test.each(['', '\\bin', '\\usr\\bin'])('a znode and a simulated directory get their paths back: Git%s', (folder) => {
   const environment = { MSYSTEM: 'MINGW64', EXEPATH: `C:\\Program Files\\Git${folder}` };

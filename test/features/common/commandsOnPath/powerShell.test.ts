@@ -5,6 +5,7 @@ import { powerShellQuote } from '../../../../src/base/text/powerShell';
 import { ownOptionHelp } from '../../../../src/cli/readCall';
 import { withCommasRestored } from '../../../../src/features/common/commandsOnPath/powerShellLists';
 import { removeScripts, writeScripts } from '../../../../src/features/common/commandsOnPath/windowsScripts';
+import { currentCommand } from '../../../../src/host/process/commandState';
 import { toolOptionHelp } from '../../../../src/kafka/tools/readToolCall';
 import { spawnSync } from '../../../childProcess.mjs';
 import { projectFolder, Sandbox } from '../../../process/sandbox';
@@ -81,7 +82,7 @@ describe('the scripts for Windows', () => {
 describe("a list that has passed through npm's shim for PowerShell", () => {
   const systemModules = String.raw`C:\Program Files\WindowsPowerShell\Modules;C:\WindowsPowerShell\v1.0\Modules`;
   const restored = (argv, name = 'kafka-consumer-groups') =>
-    withCommasRestored(argv, (option) => toolOptionHelp(name, option) ?? ownOptionHelp(argv, option));
+    withCommasRestored(currentCommand(), argv, (option) => toolOptionHelp(name, option) ?? ownOptionHelp(argv, option));
   const usePowerShell = () =>
     vi.stubEnv('PSModulePath', String.raw`C:\Users\민수\문서\WindowsPowerShell\Modules;${systemModules}`);
 

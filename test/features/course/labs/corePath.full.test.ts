@@ -8,8 +8,8 @@ import { bundledLab } from '../../../../src/features/course/labs/catalog/labCata
 import { scenariosOf } from '../../../../src/features/course/labs/format/lab';
 import { Sandbox } from '../../../../src/features/course/labs/running/sandbox';
 import { commandsIn, failedCheck, runAll, solutionOf } from '../../../../src/features/course/labs/running/solutions';
-import { Output } from '../../../../src/host/terminal/output';
 import { withSession } from '../../../../src/storage/sessions/openSessions';
+import { plainCommand } from '../../../cli/plainCommand';
 import { oneInTurn } from '../../../long';
 import { projectFolder } from '../../../process/sandbox';
 import { labsFolder } from './builtInLabs';
@@ -17,8 +17,9 @@ import { labsFolder } from './builtInLabs';
 const { core } = parse(readFileSync(join(labsFolder, 'tracks.yaml'), 'utf8'));
 const host = {
   runCall: answerCall,
+  invocation: plainCommand().invocation,
   readCall,
-  withCluster: (path, action) => withSession(path, new Output(() => {}), action),
+  withCluster: (path, action) => withSession(path, plainCommand().streams, action),
   wallClock: Date.now,
   packageFolder: projectFolder,
 };

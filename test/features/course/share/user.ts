@@ -6,8 +6,8 @@ import { expect, onTestFinished } from 'vitest';
 import { toBytes } from '../../../../src/base/bytes';
 import { splitShellWords } from '../../../../src/base/text/typedWords';
 import { runCaptured } from '../../../../src/entry/commands';
-import type { CommandState, Environment } from '../../../../src/host/interfaces/processes';
-import { innerCommandState } from '../../../../src/host/process/commandState';
+import type { Environment, Invocation } from '../../../../src/host/interfaces/processes';
+import { innerInvocation } from '../../../../src/host/process/commandState';
 import { mustBeChecked } from '../../../uncheckedFailures';
 
 export const server = '--bootstrap-server localhost:9092';
@@ -22,8 +22,8 @@ interface RunOptions {
   readonly input?: string | Uint8Array;
   readonly environment?: Environment;
   readonly language?: string;
-  readonly sleep?: CommandState['sleep'];
-  readonly timeLimit?: CommandState['timeLimit'];
+  readonly sleep?: Invocation['sleep'];
+  readonly timeLimit?: Invocation['timeLimit'];
 }
 
 /** A user with an empty folder, which is deleted after the test. The commands run in this process. */
@@ -40,8 +40,8 @@ export class User {
   async run(line: string, { input = '', environment, language, sleep, timeLimit }: RunOptions = {}): Promise<Answer> {
     const [name, ...argv] = splitShellWords(line).words;
     const variables = { XDG_DATA_HOME: join(this.root, 'data'), ...environment };
-    const state = innerCommandState({ folder: this.folder, environment: variables, ownsProcess: false });
-    state.timeLimit = timeLimit;
+    const place = { folder: this.folder, environment: variables, ownsProcess: false };
+    const state = { ...innerInvocation(place), timeLimit };
     const call = { name: name!, argv, input: typeof input === 'string' ? toBytes(input) : input };
     const { texts, exitCode } = await runCaptured(sleep ? { ...state, sleep } : state, {
       ...call,

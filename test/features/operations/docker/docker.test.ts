@@ -36,7 +36,7 @@ beforeEach(() => {
     tools: {
       names: commandNames,
       run: ({ name, argv }, streams) => runAsProgram(name, argv, streams),
-      simulatesDocker: (output) => clusterKind(output) === 'compose',
+      simulatesDocker: (command) => clusterKind(command) === 'compose',
     },
   });
 });

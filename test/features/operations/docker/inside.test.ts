@@ -28,7 +28,7 @@ beforeEach(async () => {
     tools: {
       names: commandNames,
       run: ({ name, argv }, streams) => runAsProgram(name, argv, streams),
-      simulatesDocker: (output) => clusterKind(output) === 'compose',
+      simulatesDocker: (command) => clusterKind(command) === 'compose',
     },
   });
   writeFileSync(join(folder, 'compose.yaml'), composeFile());

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { serviceContext } from '../../../../src/entry/commands';
 import { shellTools } from '../../../../src/features/waysIn/shell/toolCall';
 import { portableShell } from '../../../../src/host/portableShell';
-import { innerCommandState, runWithState } from '../../../../src/host/process/commandState';
+import { innerInvocation, runWithInvocation } from '../../../../src/host/process/commandState';
 import { capturingStreams } from '../../../../src/host/terminal/streams';
 import { hasScript } from '../../../machine';
 import { Sandbox } from '../../../process/sandbox';
@@ -59,12 +59,12 @@ test('the shell without bash, which Windows has, does not look for the real dock
   const lines = ['docker ps', init, 'docker ps', 'kafka-lab init --force', 'docker-compose down', 'sudo docker ps'];
   const script = { bytes: Buffer.from(lines.join('\n')), isConverted: false };
   const streams = capturingStreams(new Uint8Array(), () => undefined);
-  const state = innerCommandState({
+  const state = innerInvocation({
     folder: sandbox.folder,
     environment: { HOME: sandbox.folder },
     ownsProcess: false,
   });
-  await runWithState(state, async () =>
+  await runWithInvocation(state, async () =>
     portableShell({ programs }).runScript(script, shellTools(await serviceContext(streams, []))),
   );
   expect(searched).toEqual(['docker']);

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { runCaptured } from '../../../../src/entry/commands';
-import { innerCommandState } from '../../../../src/host/process/commandState';
+import { innerInvocation } from '../../../../src/host/process/commandState';
 import { signalExitCodes } from '../../../../src/host/process/exitCodes';
 import { User } from '../../course/share/user';
 
 /** Starts the node of the file `broker` in the foreground. `duringSleep` may return the exit code of a signal. */
 async function startBroker(user: User, duringSleep: (count: number) => Promise<number | undefined>) {
   let sleeps = 0;
-  const { isInner, ...state } = innerCommandState({ folder: user.folder, environment: {}, ownsProcess: false });
+  const { isInner, ...state } = innerInvocation({ folder: user.folder, environment: {}, ownsProcess: false });
   const sleep = async (ms: number) => (ms > 0 ? duringSleep(++sleeps) : undefined);
   const call = { name: 'kafka-server-start', argv: ['broker'], input: new Uint8Array() };
   const { texts, exitCode } = await runCaptured({ ...state, sleep }, call);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { stringify } from 'yaml';
 import { runCommand } from '../../../../src/entry/commands';
-import { innerCommandState, runWithState } from '../../../../src/host/process/commandState';
+import { innerInvocation, runWithInvocation } from '../../../../src/host/process/commandState';
 import { capturingStreams } from '../../../../src/host/terminal/streams';
 import { builtPackage } from '../../../builtPackage.mjs';
 
@@ -24,10 +24,10 @@ async function run(line: string, { from = 'here', input = '' } = {}) {
   });
   const environment = { HOME: folder, KAFKA_LAB_DEBUG: '1', KAFKA_LAB_FROM: from };
   const state = {
-    ...innerCommandState({ folder, environment, ownsProcess: false }),
+    ...innerInvocation({ folder, environment, ownsProcess: false }),
     sleep: async (ms: number) => (ms > 0 ? 130 : undefined),
   };
-  const { exitCode } = await runWithState(state, () =>
+  const { exitCode } = await runWithInvocation(state, () =>
     runCommand(name, argv, { ...streams, language: 'en', isTerminal: (stream) => stream === 2 }),
   );
   streams.output.flush();

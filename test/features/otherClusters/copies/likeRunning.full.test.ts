@@ -19,6 +19,7 @@ import type { ReadOnlyConnection } from '../../../../src/features/otherClusters/
 import { readRunningCluster } from '../../../../src/features/otherClusters/copies/running/readRunning';
 import { connectionOptions } from '../../../../src/features/otherClusters/copies/running/security';
 import { emptySavedCluster, type SavedCluster } from '../../../../src/features/otherClusters/copies/savedCluster';
+import { currentCommand } from '../../../../src/host/process/commandState';
 import { execFileSync } from '../../../childProcess.mjs';
 import { hasOpenSsl3 } from '../../../machine';
 import { makeStores } from '../../../oracle/clientStores';
@@ -250,7 +251,11 @@ describe('client.properties', () => {
       createTlsServer({ ca, cert, key, requestCert: true }, (client) => forward(client, port)),
     );
     const read = (lines: readonly string[], host = proxy.host) =>
-      readRunningCluster([{ ...proxy, host }], save('client.properties', 'security.protocol=SSL', ...lines));
+      readRunningCluster(
+        currentCommand(),
+        [{ ...proxy, host }],
+        save('client.properties', 'security.protocol=SSL', ...lines),
+      );
     // The broker advertises its own port, which has no TLS.
     for (const lines of Object.values(stores))
       expect(report(await read(lines))).toMatch(/1 topic, .*\nNot imported: .* of brokers \(1\).*security\.protocol/);
@@ -276,7 +281,7 @@ describe('client.properties', () => {
     const tls = { ca: text('ca.crt'), cert: text('broker.crt'), key: text('broker.key'), requestCert: true };
     const proxy = await addressOf(createTlsServer(tls, (client) => forward(client, port)));
     const file = save('c', 'security.protocol=SSL', lines[0]!, `ssl.keystore.location=${store}`, 'retries=0');
-    expect((await readRunningCluster([proxy], file)).topics.size).toBe(1);
+    expect((await readRunningCluster(currentCommand(), [proxy], file)).topics.size).toBe(1);
   });
 
   test('sends a request again after a lost connection, unless retries is 0', async () => {
@@ -294,9 +299,11 @@ describe('client.properties', () => {
         forward(client, port);
       }),
     );
-    await expect(readRunningCluster([proxy], save('c', 'retries=0'))).rejects.toThrow('cannot be imported');
+    await expect(readRunningCluster(currentCommand(), [proxy], save('c', 'retries=0'))).rejects.toThrow(
+      'cannot be imported',
+    );
     dropped.clear();
-    const cluster = await readRunningCluster([proxy], undefined);
+    const cluster = await readRunningCluster(currentCommand(), [proxy], undefined);
     expect([cluster.topicConfigs.size, cluster.gaps.size, cluster.hasVoterStates]).toEqual([1, 0, true]);
     expect([...cluster.completeLists].sort()).toEqual(['groups', 'reassignments', 'topics']);
   });
@@ -333,13 +340,16 @@ describe('client.properties', () => {
 
   test('limits the wait for a silent broker', async () => {
     const silent = await addressOf(createServer((client) => client.on('error', () => undefined).resume()));
-    await expect(readRunningCluster([silent], save('c', 'request.timeout.ms=50'))).rejects.toThrow(
+    await expect(readRunningCluster(currentCommand(), [silent], save('c', 'request.timeout.ms=50'))).rejects.toThrow(
       'no answer to ApiVersions within 50 ms',
     );
   });
 
   const sasl = (...lines: readonly string[]) =>
-    connectionOptions(save('c', 'security.protocol = sasl_plaintext \r', 'sasl.mechanism=PLAIN', ...lines));
+    connectionOptions(
+      currentCommand(),
+      save('c', 'security.protocol = sasl_plaintext \r', 'sasl.mechanism=PLAIN', ...lines),
+    );
 
   test.each([
     ['username="kim" password="a b;username=c";', 'a b;username=c'],

@@ -9,10 +9,10 @@ import {
 } from '../../../../src/features/views/picture/feed';
 import { nothingReceived, sceneAt, withUpdate } from '../../../../src/features/views/picture/page/story';
 import { currentHost, useHost } from '../../../../src/host/host';
-import { innerCommandState, runWithState } from '../../../../src/host/process/commandState';
-import { Output } from '../../../../src/host/terminal/output';
+import { innerInvocation, runWithInvocation } from '../../../../src/host/process/commandState';
 import { currentPaths } from '../../../../src/storage/locations/clusterPaths';
 import { withSession } from '../../../../src/storage/sessions/openSessions';
+import { plainCommand } from '../../../cli/plainCommand';
 import { projectFolder, Sandbox } from '../../../process/sandbox';
 
 let sandbox: Sandbox;
@@ -21,8 +21,8 @@ let stopFeed: () => Promise<void>;
 
 function withAccess<T>(work: (access: ClusterAccess) => T): T {
   const place = { folder: sandbox.folder, environment: { KAFKA_LAB_HOME: sandbox.home }, ownsProcess: false };
-  return runWithState(innerCommandState(place), () =>
-    work({ path: currentPaths.path, withCluster: (path, action) => withSession(path, new Output(() => {}), action) }),
+  return runWithInvocation(innerInvocation(place), () =>
+    work({ path: currentPaths.path, withCluster: (path, action) => withSession(path, plainCommand().streams, action) }),
   );
 }
 

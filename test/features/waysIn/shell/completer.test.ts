@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { completer } from '../../../../src/features/waysIn/shell/completer';
 import { currentHost, useHost } from '../../../../src/host/host';
-import { innerCommandState, runWithState } from '../../../../src/host/process/commandState';
+import { innerInvocation, runWithInvocation } from '../../../../src/host/process/commandState';
 import { withTypedPaths } from '../../../../src/host/shell/typedPaths';
 import { newFolder } from '../../../host/shell/testSession';
 
@@ -14,8 +14,8 @@ function complete(line) {
   const folder = newFolder();
   mkdirSync(join(folder, 'plans/old'), { recursive: true });
   for (const name of ['move.json', '이동.json']) writeFileSync(join(folder, 'plans', name), '');
-  const state = innerCommandState({ folder, environment: {}, ownsProcess: false });
-  return runWithState(state, () => completer(undefined, undefined)(line));
+  const state = innerInvocation({ folder, environment: {}, ownsProcess: false });
+  return runWithInvocation(state, () => completer(undefined, undefined)(line));
 }
 
 test.each([

@@ -1,5 +1,6 @@
 import { translationOf } from '../../../../base/text/language';
 import type { Phrase, Translator } from '../../../../base/text/phrase';
+import type { Invocation } from '../../../../host/interfaces/processes';
 import { isReplayed, openSessions } from '../../../../storage/sessions/openSessions';
 import { pathExists } from '../../../../storage/store/clusterFile';
 import type { CliContext } from '../../../common/command/context';
@@ -21,10 +22,11 @@ const placeholder = /\{(\w+)\}/g;
  */
 export async function hintForTool(context: CliContext, run: ToolRun): Promise<string | undefined> {
   // A start script closes its session while it runs.
-  const view = (openSessions().at(-1) ?? (pathExists(context.path) ? context.open() : undefined))?.view;
+  const view = (openSessions(context.invocation).at(-1) ?? (pathExists(context.path) ? context.open() : undefined))
+    ?.view;
   const [logs, errors] = [readIndex(context.packageFolder, 'logs'), readIndex(context.packageFolder, 'errors')];
   const reason = view && run.isStuck ? toolReason(view, run) : undefined;
-  const situation = { isClockManual: isClockManual(), hasReason: reason !== undefined };
+  const situation = { isClockManual: isClockManual(context.invocation), hasReason: reason !== undefined };
   const allFacts = { ...fileFacts(run, view), ...(view && clusterFacts(run, view, situation)) };
   const facts = fittedToLab(allFacts, run);
   const lines = [...(run.isStuck ? run.lines : []), typeof facts.startFailure === 'string' ? facts.startFailure : ''];
@@ -41,7 +43,7 @@ export async function hintForTool(context: CliContext, run: ToolRun): Promise<st
 
 /** Prints a hint if a new cluster has too few brokers for the offsets topic. */
 export function warnOfFewBrokers(context: CliContext): void {
-  if (isReplayed()) return;
+  if (isReplayed(context.invocation)) return;
   const facts = offsetsTopicFacts(context.open().view);
   if (facts.offsetsReplicas === undefined) return;
   const hints = readIndex(context.packageFolder, 'errors')
@@ -52,8 +54,8 @@ export function warnOfFewBrokers(context: CliContext): void {
   if (hint !== undefined) printHintLine(context.streams, hint.text);
 }
 
-function isClockManual(): boolean {
-  return (openSessions().at(-1)?.clock().mode ?? 'live') !== 'live';
+function isClockManual(invocation: Invocation): boolean {
+  return (openSessions(invocation).at(-1)?.clock().mode ?? 'live') !== 'live';
 }
 
 interface FilledHint {

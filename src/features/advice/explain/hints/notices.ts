@@ -83,7 +83,7 @@ function notice(context: CliContext, search: Search): string | undefined {
     });
   };
   // A start script closes its session while it runs.
-  const session = openSessions().at(-1);
+  const session = openSessions(context.invocation).at(-1);
   if (!session && !pathExists(context.path)) return undefined;
   const sentences = session ? find(session) : context.withCluster(context.path, find);
   if (sentences.length === 0) return undefined;

@@ -1,5 +1,4 @@
 import type { Phrase } from '../../../../base/text/phrase';
-import { currentCommand } from '../../../../host/process/commandState';
 import type { CliContext } from '../../../common/command/context';
 import type { Answer, Cell } from '../search/answer';
 import type { ShapeGroup } from '../survey/survey';
@@ -44,7 +43,7 @@ export class Proofs {
     if (
       typeof first === 'object' &&
       'disagreement' in first &&
-      currentCommand().environment.KAFKA_LAB_DEBUG !== undefined
+      this.context.invocation.environment.KAFKA_LAB_DEBUG !== undefined
     )
       throw new Error(`an accident does not happen (${cell.kind}, ${cell.goal}) at: ${first.disagreement}`);
     const names = namesPhrase([...new Set(cell.weakest.flatMap(({ group }) => group.names))]);

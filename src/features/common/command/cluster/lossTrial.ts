@@ -2,7 +2,7 @@ import { ClusterFileError } from '../../../../host/files/fileErrors';
 import { inScratchFolder } from '../../../../host/files/scratchFolder';
 import { fileSystem } from '../../../../host/host';
 import { join } from '../../../../host/paths';
-import { currentCommand, innerCommandState, runWithState } from '../../../../host/process/commandState';
+import { innerInvocation, runWithInvocation } from '../../../../host/process/commandState';
 import { addedLosses, highestLosses, type LossesByEpoch } from '../../../../sim/model/lossesByEpoch';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { saveCluster } from '../../../../storage/files/savedClusters';
@@ -28,7 +28,7 @@ const lossesIn = (view: StoredCluster): LossesByEpoch => byPartitionName(view, v
  */
 export async function tryForLoss(context: CliContext, argv: readonly string[]): Promise<TriedLoss | undefined> {
   const { path, wallClock } = context;
-  const { folder, environment } = currentCommand();
+  const { folder, environment } = context.invocation;
   const from = clientLocation();
   const trial = async (scratch: string): Promise<TriedLoss | undefined> => {
     const [untouched, home] = [join(scratch, 'waiting.db'), join(scratch, 'command')];
@@ -51,7 +51,7 @@ export async function tryForLoss(context: CliContext, argv: readonly string[]): 
   try {
     // A call closes the sessions of its caller, and a tool that gets a hint still needs them.
     return await inScratchFolder('trial', (scratch) =>
-      runWithState(innerCommandState({ folder, environment, ownsProcess: false }), () => trial(scratch)),
+      runWithInvocation(innerInvocation({ folder, environment, ownsProcess: false }), () => trial(scratch)),
     );
   } catch (error) {
     if (error instanceof ClusterFileError) return undefined;

@@ -4,7 +4,7 @@ import { replaceText } from '../../../../host/files/wholeText';
 import { currentHost, fileSystem } from '../../../../host/host';
 import type { SystemError } from '../../../../host/interfaces/files';
 import { basename, dirname, join } from '../../../../host/paths';
-import { absolutePath, currentCommand } from '../../../../host/process/commandState';
+import { absolutePath } from '../../../../host/process/commandState';
 import { namesBelow } from '../../../../sim/cluster/disks/paths';
 import { kafkaDirs, type SimulatedDir } from '../../../../sim/cluster/disks/tree';
 import type { CommandCause } from '../../../../sim/model/causes';
@@ -41,7 +41,7 @@ export function formatMarkedDirs(
   const project = projectFolder(cli);
   if (project === undefined) return format();
   // With the tool's own session, one `undo` reverts the removal and the format.
-  const session = openSessions().at(-1) ?? cli.open();
+  const session = openSessions(cli.invocation).at(-1) ?? cli.open();
   const isGiven = ({ path }: SimulatedDir) => paths.includes(path);
   followRemovals(session, cause, isGiven, (dir) => proofOfRemoval(cli.home, dir) !== undefined);
   const formattedBefore = session.read(kafkaDirs).map(({ path }) => path);
@@ -99,9 +99,9 @@ function isInUse(view: ClusterView, dir: SimulatedDir): boolean {
 
 /** The only folder that gets markers. A real Kafka or another cluster may own a directory elsewhere. */
 function projectFolder(cli: CliContext): string | undefined {
-  const isUsersCommand = currentHost().isInstalled && !currentCommand().isInner && !isReplayed();
+  const isUsersCommand = currentHost().isInstalled && !cli.invocation.isInner && !isReplayed(cli.invocation);
   if (!isUsersCommand || clientLocation() !== 'here' || cli.path !== clusterFileIn(cli.home)) return undefined;
-  return basename(cli.home) === homeFolderName ? dirname(cli.home) : kafkaHomeAround(currentCommand().folder);
+  return basename(cli.home) === homeFolderName ? dirname(cli.home) : kafkaHomeAround(cli.invocation.folder);
 }
 
 function mark(home: string, project: string, dir: SimulatedDir, realDir: string): void {

@@ -1,6 +1,6 @@
 import { toText } from '../../../../base/bytes';
 import type { Message, Phrase } from '../../../../base/text/phrase';
-import type { Streams } from '../../../../host/terminal/streams';
+import type { CommandStreams } from '../context';
 import { terminalTranslator } from '../language';
 import { printHintLine } from './hint';
 
@@ -13,7 +13,7 @@ export const utf8Mark = /^(?:\u00ef\u00bb\u00bf|\ufeff)/;
  * explains it, but only on a terminal: scripts get exactly what the tool prints.
  * @param start the beginning of a file, or of standard input if there is no `path`
  */
-export function hintAtByteOrderMark(streams: Streams, start: string | Uint8Array, path?: string): void {
+export function hintAtByteOrderMark(streams: CommandStreams, start: string | Uint8Array, path?: string): void {
   const text = typeof start === 'string' ? start : toText(start.subarray(0, 3), 'latin1');
   const hint = hintFor(text, path ?? ['Standard input']);
   if (hint) printHintLine(streams, terminalTranslator(streams)(hint));

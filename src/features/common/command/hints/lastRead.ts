@@ -1,6 +1,5 @@
 import type { PartitionOffset } from '../../../../base/protocol/topicPartition';
 import { currentHost } from '../../../../host/host';
-import { currentCommand } from '../../../../host/process/commandState';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { ignoreFailedSearch } from './hint';
@@ -22,11 +21,15 @@ interface LastRead {
 const metaName = 'lastRead';
 
 /** Returns a function that stores a consumer's offsets. It writes only news, because a write wakes other consumers. */
-export function readRecorder({ store, view }: ClusterSession): (offsets: ReadOffsets, hasEnded: boolean) => void {
+export function readRecorder({
+  store,
+  view,
+  invocation,
+}: ClusterSession): (offsets: ReadOffsets, hasEnded: boolean) => void {
   let stored = '';
   return (offsets, hasEnded) => {
     try {
-      const owner = hasEnded ? { command: view.past.lastCommandKey() } : { process: currentCommand().identity };
+      const owner = hasEnded ? { command: view.past.lastCommandKey() } : { process: invocation.identity };
       const json = JSON.stringify({ offsets, ...owner } satisfies LastRead);
       if (json !== stored && offsets.length > 0) store.setMeta(metaName, json);
       stored = json;

@@ -66,10 +66,10 @@ function lossWarning(lost: ReadonlyMap<string, number>, command?: Phrase): Phras
 
 /** Only a person who reads hints gets a warning. */
 function doubtOfUser(context: CliContext, texts: readonly Phrase[]): Doubt | undefined {
-  if (!showsHints(context.streams) || isReplayed() || !offeredChange(texts)) return undefined;
+  if (!showsHints(context.streams) || isReplayed(context.invocation) || !offeredChange(texts)) return undefined;
   try {
     if (!mayShow('causes') || !pathExists(context.path)) return undefined;
-    return doubtAbout((openSessions().at(-1) ?? context.open()).view, context.path, texts);
+    return doubtAbout((openSessions(context.invocation).at(-1) ?? context.open()).view, context.path, texts);
   } catch (error) {
     return ignoreFailedSearch(error);
   }

@@ -1,12 +1,12 @@
 import { currentHost } from '../../../../host/host';
-import { currentCommand } from '../../../../host/process/commandState';
+import { ambientVariable } from '../../../../host/process/commandState';
 
 /** Its value is the command that opens the prompt. */
 export const shellOffer = 'A prompt that checks your work after each command: {0}';
 
 /** False at the prompt of `kafka-lab shell`, and in the page, whose terminal is that prompt. */
 export function canOfferShell(): boolean {
-  return currentHost().isInstalled && !currentCommand().environment.KAFKA_LAB_PROMPT;
+  return currentHost().isInstalled && !ambientVariable('KAFKA_LAB_PROMPT');
 }
 
 /** Whether the command was typed at one of our prompts, which judge each line and know the short words. */
@@ -16,4 +16,4 @@ export const isAtPrompt = (): boolean => !canOfferShell();
 export const coursePrompt = 'learn';
 
 /** That prompt offers the next thing, so the end of a lab, a round or a drill names none. */
-export const isAtCoursePrompt = (): boolean => currentCommand().environment.KAFKA_LAB_PROMPT === coursePrompt;
+export const isAtCoursePrompt = (): boolean => ambientVariable('KAFKA_LAB_PROMPT') === coursePrompt;

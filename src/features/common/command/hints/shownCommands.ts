@@ -2,11 +2,11 @@ import { wrapCommand } from '../../../../base/text/columns';
 import type { Message } from '../../../../base/text/phrase';
 import { portableCommand } from '../../../../base/text/portableCommand';
 import { currentHost } from '../../../../host/host';
-import { currentCommand } from '../../../../host/process/commandState';
+import { isInnerCommand } from '../../../../host/process/commandState';
 
 /** Whether the user types into cmd or PowerShell. A command that a lab's file runs prints the same on every system. */
 export function usesWindowsShell(): boolean {
-  return !currentCommand().isInner && currentHost().shell.userShell === 'windows';
+  return !isInnerCommand() && currentHost().shell.userShell === 'windows';
 }
 
 /** The note for commands that only bash understands. */

@@ -1,6 +1,6 @@
 import { currentHost, fileSystem } from '../../../../host/host';
+import type { Invocation } from '../../../../host/interfaces/processes';
 import { join } from '../../../../host/paths';
-import { currentCommand } from '../../../../host/process/commandState';
 
 /** The Markdown of a page in docs/guide, in a language or else in English. */
 export function guidePage(packageFolder: string, name: 'real-cluster' | 'faq', language: string): string {
@@ -15,6 +15,6 @@ export function withoutLinks(markdown: string): string {
 }
 
 /** The page and a test have no folder that the user could open. */
-export function manualPath(packageFolder: string, page = 'README.md'): string {
-  return currentHost().isInstalled && !currentCommand().isInner ? join(packageFolder, 'docs', page) : `docs/${page}`;
+export function manualPath(invocation: Invocation, packageFolder: string, page = 'README.md'): string {
+  return currentHost().isInstalled && !invocation.isInner ? join(packageFolder, 'docs', page) : `docs/${page}`;
 }

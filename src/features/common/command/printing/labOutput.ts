@@ -1,8 +1,7 @@
 import { fittedOutput } from '../../../../base/text/tabs';
-import { currentCommand } from '../../../../host/process/commandState';
-import type { Streams } from '../../../../host/terminal/streams';
 import { currentActivity } from '../../activity/current';
 import { terminalColumns } from '../commandStreams';
+import type { CommandStreams } from '../context';
 import { terminalTranslator } from '../language';
 import { printOwnMessage } from './ownText';
 
@@ -19,13 +18,13 @@ export class LabOutput {
   private foldedCount = 0;
 
   private constructor(
-    private readonly streams: Streams,
+    private readonly streams: CommandStreams,
     private readonly wrapsFields: boolean,
   ) {}
 
   /** Call it only if standard error is a terminal. */
-  static unlessTurnedOff(streams: Streams): LabOutput | undefined {
-    const { KAFKA_LAB_NO_HINTS, KAFKA_LAB_PROMPT } = currentCommand().environment;
+  static unlessTurnedOff(streams: CommandStreams): LabOutput | undefined {
+    const { KAFKA_LAB_NO_HINTS, KAFKA_LAB_PROMPT } = streams.invocation.environment;
     if (KAFKA_LAB_NO_HINTS) return undefined;
     const isInDrill = streams.hidesHints;
     return new LabOutput(streams, Boolean(KAFKA_LAB_PROMPT || isInDrill || currentActivity().clusterId !== undefined));

@@ -1,6 +1,6 @@
 import { fitLine } from '../../../../base/text/fitLine';
-import type { Streams } from '../../../../host/terminal/streams';
 import { terminalColumns } from '../commandStreams';
+import type { CommandStreams } from '../context';
 import { usesWindowsShell } from '../hints/shownCommands';
 
 /** The rows for a line of kafka-lab's own text. A terminal would break a long line inside a word. */
@@ -9,7 +9,7 @@ export function ownRows(line: string, columns: number | undefined): readonly str
 }
 
 /** Prints a line of kafka-lab's own text on standard error. */
-export function printOwnMessage(streams: Streams, line: string): void {
+export function printOwnMessage(streams: CommandStreams, line: string): void {
   const rows = ownRows(line, streams.isTerminal(2) ? terminalColumns(streams) : undefined);
   for (const row of rows) streams.output.printMessage(row);
 }

@@ -1,20 +1,20 @@
 import { type RealTimeCause, realTimeNote } from '../../../../base/text/realTimeNote';
 import type { BashScript } from '../../../../host/interfaces/processes';
-import { currentCommand } from '../../../../host/process/commandState';
 import { scriptClockCommand } from '../../../../host/process/scriptClock';
-import type { Streams } from '../../../../host/terminal/streams';
+import { withChanges } from '../commandStreams';
+import type { CommandStreams } from '../context';
 import { scriptClockIfReadable } from './shellClock';
 
 /** Runs a command of a script in a real shell: after the earlier jobs, and before the jobs that it wakes. */
 export async function runInTurn<T>(
   script: BashScript,
   [first, program]: readonly string[],
-  { output, language }: Streams,
-  run: () => Promise<T>,
+  streams: CommandStreams,
+  run: (streams: CommandStreams) => Promise<T>,
 ): Promise<T> {
-  const command = currentCommand();
+  const { output, language, invocation } = streams;
   const isClockProgram = first === scriptClockCommand;
-  if (command.isInTurn || (isClockProgram && program !== 'sleep')) return run();
+  if (invocation.isInTurn || (isClockProgram && program !== 'sleep')) return run(streams);
   const printNote = (cause: RealTimeCause) => {
     output.printMessage(realTimeNote(language, cause));
     output.flush();
@@ -27,9 +27,8 @@ export async function runInTurn<T>(
     printNote('busy-job');
     script.leaveNote('busy-job');
   };
-  if (!isClockProgram && scriptClockIfReadable(output)) await letJobsWork('starting');
-  command.isInTurn = true;
-  const result = await run().finally(() => (command.isInTurn = false));
+  if (!isClockProgram && scriptClockIfReadable(streams)) await letJobsWork('starting');
+  const result = await withChanges(streams, { isInTurn: true }, run);
   await letJobsWork('ending');
   return result;
 }

@@ -1,9 +1,8 @@
 import { currentHost } from '../../../../host/host';
-import type { CommandState } from '../../../../host/interfaces/processes';
-import { currentCommand } from '../../../../host/process/commandState';
 import { stopwatchMs } from '../../../../host/process/wallClock';
-import type { Streams } from '../../../../host/terminal/streams';
+import type { WaitState } from '../../../../storage/sessions/waits';
 import { pause } from '../commandStreams';
+import type { CommandStreams } from '../context';
 import { printHintLine } from '../hints/hint';
 import { terminalTranslator } from '../language';
 import { manualPath } from '../printing/guidePage';
@@ -13,10 +12,10 @@ import { printOwnMessage } from '../printing/ownText';
 const noticeAfterMs = 5000;
 
 /**
- * The `pauseForWait` of one command. If a script waits for long, it says why.
+ * The `pause` for the waits of one command. If a script waits for long, it says why.
  * @param isTool Kafka's tools print nothing of ours into a pipe
  */
-export function pauseWithNotice(streams: Streams, isTool: boolean): NonNullable<CommandState['pauseForWait']> {
+export function pauseWithNotice(streams: CommandStreams, isTool: boolean): NonNullable<WaitState['pause']> {
   let firstWaitMs: number | undefined;
   let isNoticeDue = true;
   return (ms, isWoken) => {
@@ -25,20 +24,20 @@ export function pauseWithNotice(streams: Streams, isTool: boolean): NonNullable<
     return pause(streams, ms, () => {
       if (isNoticeDue && stopwatchMs() >= noticeMs) {
         isNoticeDue = false;
-        if (currentCommand().caller?.() === 'script') printNotice(streams, isTool);
+        if (streams.invocation.caller?.() === 'script') printNotice(streams, isTool);
       }
       return isWoken();
     });
   };
 }
 
-function printNotice(streams: Streams, isTool: boolean): void {
-  const page = manualPath(currentHost().packageFolder, 'reference/time.md');
+function printNotice(streams: CommandStreams, isTool: boolean): void {
+  const page = manualPath(streams.invocation, currentHost().packageFolder, 'reference/time.md');
   const text = terminalTranslator(streams)([
     'the clock is live, so this script waits as long as on Kafka. To run it without waits, see {0}',
     page,
   ]);
-  const isSilenced = streams.hidesHints || currentCommand().environment.KAFKA_LAB_NO_HINTS;
+  const isSilenced = streams.hidesHints || streams.invocation.environment.KAFKA_LAB_NO_HINTS;
   if (isTool || streams.isTerminal(2)) printHintLine(streams, text);
   else if (!isSilenced) {
     printOwnMessage(streams, `kafka-lab: ${text}`);

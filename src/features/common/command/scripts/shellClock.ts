@@ -2,7 +2,7 @@ import { unlessFailed } from '../../../../base/unlessFailed';
 import { DiskFullError } from '../../../../host/files/fileErrors';
 import { fileSystem } from '../../../../host/host';
 import type { ShellClock } from '../../../../host/interfaces/shell';
-import type { Output } from '../../../../host/terminal/output';
+import type { RunningCommand } from '../../../../host/terminal/streams';
 import { signalledNodes } from '../../../../sim/model/scriptedNodes';
 import { currentPaths } from '../../../../storage/locations/clusterPaths';
 import { simulatedStartMs } from '../../../../storage/sessions/clock';
@@ -23,19 +23,19 @@ const pageWaitMs = 1000;
  * @throws DiskFullError because another clock would give wrong results silently
  */
 export const shellClocks = {
-  test: (output) => clusterClock(output, 'always') ?? withoutCluster,
-  page: (output) => {
-    const clock = clusterClock(output, 'if-simulated');
+  test: (command) => clusterClock(command, 'always') ?? withoutCluster,
+  page: (command) => {
+    const clock = clusterClock(command, 'if-simulated');
     return clock && { ...clock, realWaitMs: pageWaitMs, fileId: fileSystem().status(clock.path!).ino };
   },
-  user: (output) => unlessBroken(() => scriptClock(output)),
+  user: (command) => unlessBroken(() => scriptClock(command)),
   // A container has no kafka-lab, so its `sleep` cannot move the clock.
-  container: (output) => clusterClock(output, 'never'),
-} satisfies Record<string, (output: Output) => ShellClock | undefined>;
+  container: (command) => clusterClock(command, 'never'),
+} satisfies Record<string, (command: RunningCommand) => ShellClock | undefined>;
 
 /** The clock of the user's shell, for a caller that must go on if the disk is full. */
-export function scriptClockIfReadable(output: Output): ShellClock | undefined {
-  return unlessFailed(() => scriptClock(output));
+export function scriptClockIfReadable(command: RunningCommand): ShellClock | undefined {
+  return unlessFailed(() => scriptClock(command));
 }
 
 /** The user needs the shell's commands to repair a cluster that does not open. */
@@ -48,22 +48,22 @@ function unlessBroken(read: () => ShellClock | undefined): ShellClock | undefine
   }
 }
 
-function scriptClock(output: Output): ShellClock | undefined {
+function scriptClock(command: RunningCommand): ShellClock | undefined {
   // `date` must not migrate the file of an earlier release.
-  const clock = hasCurrentLayout(currentPaths.path) ? readClock(output, 'if-simulated') : undefined;
+  const clock = hasCurrentLayout(currentPaths.path) ? readClock(command, 'if-simulated') : undefined;
   return clock?.advance ? clock : undefined;
 }
 
 /** Undefined without a usable cluster. */
-function clusterClock(output: Output, sleepMovesIt: SleepRule): ShellClock | undefined {
-  return unlessBroken(() => readClock(output, sleepMovesIt));
+function clusterClock(command: RunningCommand, sleepMovesIt: SleepRule): ShellClock | undefined {
+  return unlessBroken(() => readClock(command, sleepMovesIt));
 }
 
 /** The clock of the cluster that the current command would use. */
-function readClock(output: Output, sleepMovesIt: SleepRule): ShellClock | undefined {
+function readClock(command: RunningCommand, sleepMovesIt: SleepRule): ShellClock | undefined {
   const { path } = currentPaths;
   if (!fileSystem().exists(path)) return undefined;
-  return withSession(path, output, (session) => {
+  return withSession(path, command, (session) => {
     const isLive = session.clock().mode === 'live';
     const isMoved = sleepMovesIt === 'always' || (sleepMovesIt === 'if-simulated' && !isLive);
     return {

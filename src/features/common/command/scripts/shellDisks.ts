@@ -2,7 +2,7 @@ import { unlessFailed } from '../../../../base/unlessFailed';
 import { fileSystem } from '../../../../host/host';
 import type { ShellDisks } from '../../../../host/interfaces/shell';
 import { dirname } from '../../../../host/paths';
-import type { Output } from '../../../../host/terminal/output';
+import type { RunningCommand } from '../../../../host/terminal/streams';
 import { diskEntry, type SimulatedDir } from '../../../../sim/cluster/disks/tree';
 import { clusterHome, currentPaths } from '../../../../storage/locations/clusterPaths';
 import { withSession } from '../../../../storage/sessions/openSessions';
@@ -12,9 +12,9 @@ import { simulatedDirs } from './simulatedDirs';
  * The simulated disks of the cluster that the current command would use.
  * @param nodeId selects the disk of one node
  */
-export function shellDisks(output: Output, nodeId?: number): ShellDisks {
+export function shellDisks(command: RunningCommand, nodeId?: number): ShellDisks {
   const read = <T>(action: (dirs: readonly SimulatedDir[]) => T): T =>
-    withSession(currentPaths.path, output, (session) => session.read((view) => action(simulatedDirs(view, nodeId))));
+    withSession(currentPaths.path, command, (session) => session.read((view) => action(simulatedDirs(view, nodeId))));
   return {
     dirs: () => {
       // The user needs the shell's commands to repair a cluster that does not open.

@@ -1,6 +1,6 @@
 import { fileSystem } from '../../../../host/host';
 import type { ServerProcess, ShellServers } from '../../../../host/interfaces/shell';
-import type { Output } from '../../../../host/terminal/output';
+import type { RunningCommand } from '../../../../host/terminal/streams';
 import { Addresses } from '../../../../sim/model/addresses';
 import { hasProcess, isBroker } from '../../../../sim/model/liveness';
 import { runningNodesByPort } from '../../../../sim/model/openPorts';
@@ -19,12 +19,12 @@ const firstIds = { zooKeeper: 20_000, node: 40_000 };
 /** The beginning of the line that kafka-run-class.sh starts. Scripts search for "java", "kafka" and the class. */
 const javaCall = 'java -Xmx1G -Xms1G -server -Dkafka.logs.dir=/opt/kafka/logs -cp /opt/kafka/libs/*';
 
-/** What `ps`, `pgrep`, `nc -z` and `kill` of the built-in shell see. @param output gets the cluster's notices */
-export function shellServers(output: Output): ShellServers {
+/** What `ps`, `pgrep`, `nc -z` and `kill` of the built-in shell see. */
+export function shellServers(command: RunningCommand): ShellServers {
   const { path } = currentPaths;
   if (!fileSystem().exists(path)) return { processes: [], probe: () => 'refused' };
   const read = <T>(action: (view: StoredCluster) => T): T =>
-    withSession(path, output, (session) => session.read(action));
+    withSession(path, command, (session) => session.read(action));
   return {
     get processes() {
       return read((view) => [...zooKeeperProcesses(view), ...nodeProcesses(view)]);

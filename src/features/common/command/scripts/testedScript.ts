@@ -1,9 +1,8 @@
 import type { ProfileId } from '../../../../base/profiles/profile';
 import { profiles } from '../../../../base/profiles/profiles';
 import { fileSystem } from '../../../../host/host';
-import type { Environment } from '../../../../host/interfaces/processes';
+import type { Environment, Invocation } from '../../../../host/interfaces/processes';
 import { dirname, join } from '../../../../host/paths';
-import { currentCommand } from '../../../../host/process/commandState';
 import { removeCluster } from '../../../../storage/files/removeCluster';
 
 // What `kafka-lab test` tells the `init` of its script, which may run in another process.
@@ -19,8 +18,8 @@ export function choiceVariables({ profile, seed }: TestChoices): Environment {
 }
 
 /** It has only the choices that were made. */
-export function testChoices(): { readonly profile?: ProfileId; readonly seed?: bigint } {
-  const { KAFKA_LAB_TEST_PROFILE: profile = '', KAFKA_LAB_TEST_SEED: seed = '' } = currentCommand().environment;
+export function testChoices(invocation: Invocation): { readonly profile?: ProfileId; readonly seed?: bigint } {
+  const { KAFKA_LAB_TEST_PROFILE: profile = '', KAFKA_LAB_TEST_SEED: seed = '' } = invocation.environment;
   return {
     ...(Object.hasOwn(profiles, profile) && { profile: profile as ProfileId }),
     ...(/^\d{1,18}$/.test(seed) && { seed: BigInt(seed) }),

@@ -2,7 +2,6 @@ import { hasOldEffect } from '../../../../base/oldEffects';
 import type { Profile } from '../../../../base/profiles/profile';
 import { TranslatedCommandError } from '../../../../base/text/translatedCommandError';
 import { dirname } from '../../../../host/paths';
-import { currentCommand } from '../../../../host/process/commandState';
 import type { ClientEnvironment } from '../../../../kafka/clients/environment';
 import { CommandNetwork } from '../../../../sim/broker/commandNetwork';
 import type { StartFolders } from '../../../../sim/broker/disks';
@@ -36,7 +35,7 @@ export function commandEnvironment(
     hasOldEffect: (effect) => hasOldEffect(session.view, effect),
     network,
     clock: network,
-    hasJaasFile: currentCommand().environment.KAFKA_OPTS?.includes('java.security.auth.login.config') ?? false,
+    hasJaasFile: session.invocation.environment.KAFKA_OPTS?.includes('java.security.auth.login.config') ?? false,
     random: {
       nextInt: (bound) => session.change(cause, (turn) => turn.random.nextInt(bound)),
       bytes: (count) => session.change(cause, (turn) => turn.random.bytes(count)),
@@ -66,8 +65,6 @@ export interface ReachableCluster {
   readonly openJmx: () => Promise<JmxServers>;
 }
 
-const startFolders = (): StartFolders => ({ ofTool: currentCommand().folder, ofSettings: dirname(clusterHome()) });
-
 /** Creates the ReachableCluster for one command. `words` is its command line as typed. */
 export function reachableCluster(
   session: ClusterSession,
@@ -76,6 +73,7 @@ export function reachableCluster(
   trace?: RequestTrace,
 ): ReachableCluster {
   const location = clientLocation();
+  const startFolders = (): StartFolders => ({ ofTool: session.invocation.folder, ofSettings: dirname(clusterHome()) });
   let disks: Disks | undefined;
   let zooKeeper: ZooKeeperServer | undefined;
   return {

@@ -45,8 +45,8 @@ export function problemOfArguments(
     reading && (reading.unknownAt !== undefined || (reading.strayAt.length > 0 && !Array.isArray(reading.grammar)));
   if (hasUnknownWord) return { severity: 'unknown-option', kind: 'UnknownOption', message };
   if (reading?.lacksClass) return cannotRun(['It cannot load the class {0}.', message]);
-  if (parsed.kind === 'usage') return undone('InvalidArguments', message);
-  return undone(errorKindOf(parsed), rootCauseOf(parsed).message ?? message);
+  if (parsed.kind === 'usage') return { ...undone('InvalidArguments', message), isInArguments: true };
+  return { ...undone(errorKindOf(parsed), rootCauseOf(parsed).message ?? message), isInArguments: true };
 }
 
 /** Names the newest other release that has what this one lacks. One of the same mode comes first. */

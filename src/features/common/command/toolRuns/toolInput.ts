@@ -1,10 +1,10 @@
 import { readTextIfReadable } from '../../../../host/files/wholeText';
 import { currentHost } from '../../../../host/host';
-import type { Streams } from '../../../../host/terminal/streams';
 import type { ToolCall, ToolInput } from '../../../../kafka/tools/tool';
 import { readPreparedText } from '../../../../storage/files/preparedFiles';
-import { currentRecorder } from '../../../../storage/sessions/openSessions';
+import { recorderOf } from '../../../../storage/sessions/openSessions';
 import { flushBeforeWait, wholeInput } from '../commandStreams';
+import type { CommandStreams } from '../context';
 import { hintAtByteOrderMark } from '../hints/byteOrderHint';
 import type { ToolWatcher } from './toolWatcher';
 
@@ -12,7 +12,10 @@ import type { ToolWatcher } from './toolWatcher';
 const lowestMarkByte = 0xef;
 
 /** How one of Kafka's tools reads files, its standard input and typed lines. */
-export function toolInput(streams: Streams, watcher: ToolWatcher | undefined): ToolInput & Pick<ToolCall, 'readFile'> {
+export function toolInput(
+  streams: CommandStreams,
+  watcher: ToolWatcher | undefined,
+): ToolInput & Pick<ToolCall, 'readFile'> {
   let hasReadInput = false;
   return {
     readFile: (path, encoding) => {
@@ -41,7 +44,7 @@ export function toolInput(streams: Streams, watcher: ToolWatcher | undefined): T
         flushBeforeWait(streams);
       };
       const work = meanwhile && { ...meanwhile, run };
-      const recorder = currentRecorder();
+      const recorder = recorderOf(streams.invocation);
       recorder?.beginWait();
       const line = await (streams.readLine
         ? streams.readLine(prompt, work)

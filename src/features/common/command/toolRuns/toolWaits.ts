@@ -1,14 +1,13 @@
 import { realTimeNote } from '../../../../base/text/realTimeNote';
 import { awaited } from '../../../../base/waiting';
 import { currentHost } from '../../../../host/host';
-import type { CommandState } from '../../../../host/interfaces/processes';
-import { currentCommand } from '../../../../host/process/commandState';
-import type { Streams } from '../../../../host/terminal/streams';
+import type { Invocation } from '../../../../host/interfaces/processes';
 import type { ToolContext } from '../../../../kafka/tools/tool';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
 import { pollsToReact } from '../../../../storage/sessions/commandRecorder';
-import { currentRecorder, followForegroundScripts, isReplayed } from '../../../../storage/sessions/openSessions';
+import { followForegroundScripts, isReplayed, recorderOf } from '../../../../storage/sessions/openSessions';
 import { flushBeforeWait, pause } from '../commandStreams';
+import type { CommandStreams } from '../context';
 
 type ToolWaits = Pick<
   ToolContext,
@@ -30,16 +29,16 @@ type ToolWaits = Pick<
 >;
 
 /** Without `sleep`, it takes real time. */
-type Pause = (ms: number, isWoken?: () => boolean, sleep?: CommandState['sleep']) => Promise<number | undefined>;
+type Pause = (ms: number, isWoken?: () => boolean, sleep?: Invocation['sleep']) => Promise<number | undefined>;
 
 /** How one of Kafka's tools pauses between two rounds of its work. Its clients wait through `session.waits`. */
 export function toolWaits(
   session: ClusterSession,
   clusterPath: string,
-  streams: Streams,
+  streams: CommandStreams,
   pauseAfterHint: Pause,
 ): ToolWaits {
-  const { isInner, timeLimit } = currentCommand();
+  const { isInner, timeLimit } = session.invocation;
   const isClockManual = session.clock().mode !== 'live';
   // Without a script, a command that runs inside another one has nothing to wait for.
   const withoutScript = isInner && (async () => undefined);
@@ -49,7 +48,7 @@ export function toolWaits(
     session.runningMembers.storeOwnMembers();
     // For a long-running tool every pause is a wait, even with an interval of 0.
     const exitCode = await pauseAfterHint(session.waitsInRealTime ? Math.max(1, ms) : ms, isWoken, sleep);
-    followForegroundScripts(clusterPath, streams.output);
+    followForegroundScripts(clusterPath, streams);
     // Every read first runs the expired timers. This empty read runs the timers that expired during the pause.
     session.read(() => undefined);
     return exitCode;
@@ -68,11 +67,13 @@ export function toolWaits(
       return isLive ? 'real-time' : 'cluster-time';
     },
     *isDisturbedByScript(withinMs) {
-      return ((yield* session.waits.hasOtherJobs(withinMs)) || isReplayed()) && session.waits.beginPauses();
+      return (
+        ((yield* session.waits.hasOtherJobs(withinMs)) || isReplayed(session.invocation)) && session.waits.beginPauses()
+      );
     },
     isWaitPointless: (ms) => session.waits.isWaitPointless(ms),
     useRealTime: () => session.waits.useRealTime(true),
-    replaysScriptPauses: () => isReplayed() && session.waits.beginPauses(),
+    replaysScriptPauses: () => isReplayed(session.invocation) && session.waits.beginPauses(),
     pauseInScript: (ms, options) => session.waits.betweenRounds(ms, options, pauseBetweenRounds),
     pause: pauseAndRead,
     pauseUntilNews: (ms, isWoken, hasWork) => {
@@ -81,13 +82,13 @@ export function toolWaits(
       const hasNews = session.waits.newsDetector();
       const hasReacted = ++polls % pollsToReact === 0;
       return pauseAndRead(ms, undefined, () =>
-        hasReacted ? turns.waitForNews(() => hasWork() || hasNews()) : currentCommand().sleep(0),
+        hasReacted ? turns.waitForNews(() => hasWork() || hasNews()) : session.invocation.sleep(0),
       );
     },
     beginScriptInput: () => {
       const { waits } = session;
       const { turns } = waits;
-      if (!(turns ? !streams.isTerminal(0) : isReplayed()) || !waits.beginPauses()) return undefined;
+      if (!(turns ? !streams.isTerminal(0) : isReplayed(session.invocation)) || !waits.beginPauses()) return undefined;
       // In a link, each pause lasts until the next stretch, which may bring input.
       const pauseFor = (wait: 'waitForWriters' | 'waitForNews', hasInput: () => boolean) =>
         pauseAndRead(1, hasInput, turns && (() => turns[wait](hasInput))).finally(hasInput);
@@ -107,11 +108,11 @@ export function toolWaits(
     },
     workWhileOthersBlock: (work) => {
       // A command of a link works only in its stretches.
-      if (isReplayed()) return undefined;
+      if (isReplayed(session.invocation)) return undefined;
       return currentHost().processes.workWhileOthersBlock?.((blockedMs) => {
         work(blockedMs);
         session.runningMembers.storeOwnMembers();
-        currentRecorder()?.beginWait();
+        recorderOf(session.invocation)?.beginWait();
         flushBeforeWait(streams);
       });
     },

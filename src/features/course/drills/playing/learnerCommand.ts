@@ -5,7 +5,6 @@ import { fixedCommand } from '../../../../base/text/phrase';
 import { type CallReader, optionValue } from '../../../../base/typedCall';
 import { readFileFromDisk } from '../../../../host/files/wholeText';
 import { currentHost } from '../../../../host/host';
-import { currentCommand } from '../../../../host/process/commandState';
 import { InputInterrupted, type Streams, wholeInputReader } from '../../../../host/terminal/streams';
 import type { CliContext } from '../../../common/command/context';
 import { localized, userLanguage } from '../../../common/command/language';
@@ -83,8 +82,8 @@ async function attempt(
     files[path] = toText(bytes, 'base64');
     return bytes;
   };
-  const from = currentCommand().environment.KAFKA_LAB_FROM;
-  const { timeLimit } = currentCommand();
+  const from = context.invocation.environment.KAFKA_LAB_FROM;
+  const { timeLimit } = context.invocation;
   let result = exitedWith(words, 0);
   const isMade = await RunningDrill.makeMove(context, async ({ play }) => {
     const { position } = play;

@@ -5,8 +5,8 @@ import type { CommandResult } from '../../../../base/text/commandResult';
 import type { Message, Phrase } from '../../../../base/text/phrase';
 import type { CallReader } from '../../../../base/typedCall';
 import { readFileFromDisk } from '../../../../host/files/wholeText';
-import type { CommandState } from '../../../../host/interfaces/processes';
-import { currentCommand, innerCommandState, runWithState } from '../../../../host/process/commandState';
+import type { Invocation } from '../../../../host/interfaces/processes';
+import { innerInvocation, runWithInvocation } from '../../../../host/process/commandState';
 import { capturingStreams, type Streams } from '../../../../host/terminal/streams';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { parseDuration } from '../../../../sim/model/time';
@@ -27,7 +27,7 @@ import { sentencesInDrill } from './rewording';
 
 /** What a drill needs from its process. */
 export interface DrillHost
-  extends Pick<CliContext, 'runAsProgram' | 'readCall' | 'withCluster' | 'wallClock' | 'packageFolder'> {
+  extends Pick<CliContext, 'invocation' | 'runAsProgram' | 'readCall' | 'withCluster' | 'wallClock' | 'packageFolder'> {
   /** Called before the time of a move passes. */
   readonly onMove?: (move: Move) => void;
 }
@@ -41,13 +41,13 @@ export function hostWithProgress(
   moves: readonly Move[],
   taskOf: (replay: Phrase) => Phrase = (replay) => replay,
 ): DrillHost {
-  const { runAsProgram, readCall, withCluster, wallClock, packageFolder, reportProgress } = context;
+  const { invocation, runAsProgram, readCall, withCluster, wallClock, packageFolder, reportProgress } = context;
   reportProgress({ task: taskOf(['Preparing the replay']) });
   const onMove = (move: Move) => {
     const done = moves.indexOf(move) + 1;
     if (done > 0) reportProgress({ task: taskOf(['Replaying the commands']), done, total: moves.length });
   };
-  return { runAsProgram, readCall, withCluster, wallClock, packageFolder, onMove };
+  return { invocation, runAsProgram, readCall, withCluster, wallClock, packageFolder, onMove };
 }
 
 /** The state of a drill outside the cluster's file. It is plain data. */
@@ -81,7 +81,7 @@ export class Play {
    * than a transaction for each request.
    */
   inOneTransaction<T>(action: (commit: () => void) => Promise<T>): Promise<T> {
-    return withHeldFile(clusterFileIn(this.folder), action);
+    return withHeldFile(this.host.invocation, clusterFileIn(this.folder), action);
   }
 
   get readCall(): CallReader {
@@ -116,16 +116,16 @@ export class Play {
     from = '',
     timeLimit?: TimeLimit,
   ): Promise<CommandResult> {
-    const { folder, environment: inherited, ownsProcess } = currentCommand();
+    const { folder, environment: inherited, ownsProcess } = this.host.invocation;
     const environment = { ...inherited, KAFKA_LAB_HOME: this.folder, KAFKA_LAB_FROM: from };
-    const state: CommandState = {
-      ...innerCommandState({ folder, environment, ownsProcess }),
+    const state: Invocation = {
+      ...innerInvocation({ folder, environment, ownsProcess }),
       readFile,
       timeLimit,
       isMoveOfDrill: true,
     };
-    shareHeldFile(state);
-    return runWithState(state, () =>
+    shareHeldFile(this.host.invocation, state);
+    return runWithInvocation(state, () =>
       this.host.runAsProgram(name, argv, { ...streams, replacedSentences: sentencesInDrill }),
     );
   }

@@ -1,6 +1,6 @@
 import { translationOf } from '../../../../base/text/language';
 import type { Phrase } from '../../../../base/text/phrase';
-import { currentCommand } from '../../../../host/process/commandState';
+import { ambientVariable } from '../../../../host/process/commandState';
 import { suggestedLine } from '../../../common/command/hints/suggestedCommand';
 import { bundledLabsFolder, type LabHead, labHeadsIn } from './labCatalog';
 import { labNumber, readTracks } from './tracks';
@@ -19,7 +19,7 @@ const otherLabs: CourseLab['track'] = { id: 'other', title: ['Other labs'] };
 
 /** The folder with a trainer's own labs. */
 export function ownLabsFolder(): string | undefined {
-  return currentCommand().environment.KAFKA_LAB_LABS || undefined;
+  return ambientVariable('KAFKA_LAB_LABS') || undefined;
 }
 
 /** The built-in labs and the trainer's own labs, in the order in which a learner takes them. */

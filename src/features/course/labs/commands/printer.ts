@@ -434,13 +434,17 @@ export class LabPrinter {
   }
 
   private markdownLines(markdown: string): readonly string[] {
-    const text = hasLabSleep(this.attempt.lab) ? markdown : withClockAdvanceInMarkdown(markdown);
+    const text = hasLabSleep(this.context.invocation, this.attempt.lab)
+      ? markdown
+      : withClockAdvanceInMarkdown(markdown);
     return markdownLines(this.translate(this.shown.inMarkdown(text)), this.columns, this.paint);
   }
 
   protected commandLines(written: string): readonly string[] {
     // At a prompt, the translator gives the command's short word.
-    const command = this.translate(hasLabSleep(this.attempt.lab) ? written : withClockAdvance(written));
+    const command = this.translate(
+      hasLabSleep(this.context.invocation, this.attempt.lab) ? written : withClockAdvance(written),
+    );
     const line = this.shown.forWindows(command);
     if (line === undefined) return bashLines(command, this.columns, this.paint);
     return [`${codeIndent}${this.paint.good('$')} ${line}`];

@@ -87,6 +87,7 @@ export async function runReal(
       runOnRealCluster(
         {
           allowsShell: options.shell === true,
+          invocation: context.invocation,
           readCall: context.readCall,
           cluster,
           home,

@@ -1,4 +1,5 @@
 import { shellLine } from '../../../../base/text/shell';
+import type { Invocation } from '../../../../host/interfaces/processes';
 import { bashScriptAround } from '../../../../host/process/commandState';
 import { isAtPrompt } from '../../../common/command/hints/shellOffer';
 import type { Lab } from '../format/lab';
@@ -7,8 +8,8 @@ import type { Lab } from '../format/lab';
 const sleepCall = /(?<=(?:^|[;&|({]|\b(?:do|then|else))\s*)sleep (\d+(?:\.\d+)?)([smhd]?)(?=\s*(?:$|[;&|)#]))/gm;
 
 /** Whether the learner's `sleep` moves the lab's clock. An operator's lab begins with the line that makes it so. */
-export function hasLabSleep({ frontMatter }: Lab): boolean {
-  return frontMatter.operator || isAtPrompt() || bashScriptAround() !== undefined;
+export function hasLabSleep(invocation: Invocation, { frontMatter }: Lab): boolean {
+  return frontMatter.operator || isAtPrompt() || bashScriptAround(invocation) !== undefined;
 }
 
 /** The command for a shell whose `sleep` cannot move a lab's clock. The text of a here-document stays as it is. */

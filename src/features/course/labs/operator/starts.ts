@@ -5,7 +5,7 @@ import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { StepRun } from '../../../../storage/files/stepRuns';
 import { brokerLogPath } from '../../../operations/servers/brokerLogs';
 import type { LabFolder } from '../attempt/labFolder';
-import type { CommandState } from '../verdict/matchRuns';
+import type { Invocation } from '../verdict/matchRuns';
 import { settingsIn } from './fileDamage';
 
 /** Names the file and the log of the latest failed start, while a broker is down and no node has stopped or started. */
@@ -28,7 +28,7 @@ export function stateOfStart(
   folder: LabFolder,
   command: string,
   later: readonly string[],
-): CommandState | undefined {
+): Invocation | undefined {
   if (failedStartNote(view)) return 'mistyped';
   const files = folder.preparedFiles;
   const name = command.split(' ').find((word) => files.has(word)) ?? '';

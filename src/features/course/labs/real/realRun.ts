@@ -2,6 +2,7 @@ import type { ProfileId } from '../../../../base/profiles/profile';
 import type { Message, Translator } from '../../../../base/text/phrase';
 import { shellLine } from '../../../../base/text/shell';
 import type { CallReader } from '../../../../base/typedCall';
+import type { Invocation } from '../../../../host/interfaces/processes';
 import { type Check, checkResultText, evaluateOnRealCluster } from '../../../common/checks/check';
 import { commandsOf, type Lab, type Step } from '../format/lab';
 import { condense } from '../masks/condense';
@@ -42,6 +43,7 @@ export interface RealRunResult {
 
 /** A real cluster with its tools, and a function that causes faults there. */
 export interface RealHost {
+  readonly invocation: Invocation;
   /** The user has given --shell. */
   readonly allowsShell: boolean;
   readonly readCall: CallReader;

@@ -2,10 +2,10 @@ import { withoutScriptEnding } from '../../../../base/text/commandNames';
 import { Box } from '../../../../host/box/box';
 import { inScratchFolder } from '../../../../host/files/scratchFolder';
 import { currentHost } from '../../../../host/host';
-import type { ProgramResult } from '../../../../host/interfaces/processes';
+import type { Invocation, ProgramResult } from '../../../../host/interfaces/processes';
 import type { LabShell, ToolCall } from '../../../../host/interfaces/shell';
 import { join } from '../../../../host/paths';
-import { changedState, currentCommand } from '../../../../host/process/commandState';
+import { changedInvocation } from '../../../../host/process/commandState';
 import { type CommandRunner, withLineEnd } from '../running/runBlocks';
 import { readsInput } from '../running/sandbox';
 import { withRefusal } from '../running/shellRefusal';
@@ -32,13 +32,17 @@ export class RealShell implements CommandRunner {
    * @param answer is called instead of the program when a command in the shell runs `kafka-lab`
    */
   static use<T>(
-    { home, allowsShell }: { readonly home: KafkaHome; readonly allowsShell: boolean },
+    {
+      home,
+      allowsShell,
+      invocation,
+    }: { readonly home: KafkaHome; readonly invocation: Invocation; readonly allowsShell: boolean },
     addresses: ReadonlyMap<string, string>,
     answer: Answer,
     action: (shell: RealShell) => Promise<T>,
   ): Promise<T> {
     return inScratchFolder(/* purpose */ 'real', async (folder) => {
-      const shell = (allowsShell ? startBash : startInBox)(folder, home, answer);
+      const shell = allowsShell ? startBash(folder, home, answer) : startInBox(folder, home, answer, invocation);
       try {
         return await action(new RealShell(shell, addresses));
       } finally {
@@ -63,13 +67,12 @@ function startBash(folder: string, home: KafkaHome, answer: Answer): LabShell {
 }
 
 /** Only the official tools and `answer` run outside the box. They get the user's variables, and not the lab's. */
-function startInBox(folder: string, home: KafkaHome, answer: Answer): LabShell {
+function startInBox(folder: string, home: KafkaHome, answer: Answer, user: Invocation): LabShell {
   const { processes, programs } = currentHost();
-  const user = currentCommand();
   const box = new Box(folder);
-  const toolState = changedState(user, { environment: { ...user.environment, TZ: 'UTC', LC_ALL: 'C.UTF-8' } });
+  const toolState = changedInvocation(user, { environment: { ...user.environment, TZ: 'UTC', LC_ALL: 'C.UTF-8' } });
   const runRealTool: Answer = (call) =>
-    processes.runWithState(toolState, () =>
+    processes.runWithInvocation(toolState, () =>
       call.name === 'kafka-lab'
         ? answer(call)
         : programs.capture(join(home.bin, `${call.name}.sh`), call.argv, call.input, call.folder),

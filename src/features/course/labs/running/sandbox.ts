@@ -6,6 +6,7 @@ import { Box } from '../../../../host/box/box';
 import { SimulatedComputer } from '../../../../host/box/computer';
 import { inScratchFolder } from '../../../../host/files/scratchFolder';
 import { currentHost, fileSystem } from '../../../../host/host';
+import type { Invocation } from '../../../../host/interfaces/processes';
 import type { LabShell, LabTool, ToolCall, ToolResult } from '../../../../host/interfaces/shell';
 import { ShellEndedError } from '../../../../host/interfaces/shell';
 import { dirname, join } from '../../../../host/paths';
@@ -29,6 +30,7 @@ import { UnfinishedRun, withRefusal } from './shellRefusal';
 
 /** What a sandbox needs from its process. */
 export interface SandboxHost {
+  readonly invocation: Invocation;
   /** Runs a command of this package inside this process. */
   readonly runCall: (call: ToolCall) => Promise<ToolResult>;
   readonly readCall: CallReader;
@@ -42,8 +44,8 @@ export interface SandboxHost {
 
 /** The same host with or without the user's permission. It is never stored, because a lab's author could fake that. */
 export function withShell(host: SandboxHost, allowsShell: boolean | undefined): SandboxHost {
-  const { runCall, readCall, withCluster, wallClock, packageFolder } = host;
-  return { runCall, readCall, withCluster, wallClock, packageFolder, allowsShell: allowsShell === true };
+  const { invocation, runCall, readCall, withCluster, wallClock, packageFolder } = host;
+  return { invocation, runCall, readCall, withCluster, wallClock, packageFolder, allowsShell: allowsShell === true };
 }
 
 /**
@@ -139,7 +141,7 @@ export class Sandbox {
       shell.startsPrograms ? this.createToolLinks() : '',
       undefined,
       shellClocks.test,
-      async (output) => shellServers(output),
+      async (command) => shellServers(command),
     );
     return this.startedShell;
   }
@@ -148,7 +150,7 @@ export class Sandbox {
   private async confined<T>(command: string, action: () => Promise<T>): Promise<T> {
     if (!this.boxed) return action();
     const { box, computer } = this.boxed;
-    closeSessions();
+    closeSessions(this.host.invocation);
     return withRefusal(box, command, () => computer.run(action));
   }
 

@@ -13,7 +13,7 @@ import {
 } from './slips';
 
 /** A command that is `mistyped` has failed with a slip. One that has `failed` was typed as the step has it. */
-export type CommandState = 'open' | 'mistyped' | 'failed' | 'worked';
+export type Invocation = 'open' | 'mistyped' | 'failed' | 'worked';
 
 /** A run, and the step's command that it was probably meant to be. */
 export interface Match {
@@ -38,14 +38,14 @@ export interface StepFacts {
 
 export interface MatchedRuns {
   /** One for each command. */
-  readonly states: readonly CommandState[];
+  readonly states: readonly Invocation[];
   readonly matches: readonly Match[];
 }
 
 /** Decides which of a step's commands the learner has run, for the terminal and for the page. */
 export function matchRuns(commands: readonly CallShape[], runs: readonly StepRun[], facts: StepFacts): MatchedRuns {
   const { readCall } = facts;
-  const states = commands.map((): CommandState => 'open');
+  const states = commands.map((): Invocation => 'open');
   const matches: Match[] = [];
   const calls = withoutUndone(runs, readCall).flatMap((run) =>
     shapesOf(run, commands, readCall).map((typed) => ({ run, typed })),
@@ -108,7 +108,7 @@ function positionsMeantBy(
   { hasFailed }: StepRun,
   typed: CallShape,
   commands: readonly CallShape[],
-  states: readonly CommandState[],
+  states: readonly Invocation[],
 ): readonly number[] {
   const candidates = [...commands.keys()].filter((at) => commands[at]!.action === typed.action);
   const openStarts =

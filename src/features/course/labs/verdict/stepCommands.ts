@@ -21,7 +21,7 @@ import {
 import { stateOfStart } from '../operator/starts';
 import { solutionOf, writesFileFor } from '../running/solutions';
 import { type CallShape, callOf, shapeOf, shapeOfCommand } from './callShape';
-import { type CommandState, type Match, matchRuns } from './matchRuns';
+import { type Invocation, type Match, matchRuns } from './matchRuns';
 import { isSameCall } from './slips';
 
 /** The part of a `LabAttempt` that describes its current step. */
@@ -47,7 +47,7 @@ export interface StepCommand {
   readonly isAsked: boolean;
   /** The learner must write it. */
   readonly isHidden: boolean;
-  readonly state: CommandState;
+  readonly state: Invocation;
 }
 
 /** A command in a piece of advice. Of a hidden one, the learner sees only the tool. */

@@ -2,6 +2,7 @@ import { compareTexts } from '../../../../base/compareTexts';
 import type { Address } from '../../../../base/protocol/network';
 import type { TopicPartition } from '../../../../base/protocol/topicPartition';
 import type { Message } from '../../../../base/text/phrase';
+import type { Invocation } from '../../../../host/interfaces/processes';
 import { CliRefusal } from '../../../common/command/context';
 import { BrokerConnection, ConnectionError } from '../../../common/wire/brokerConnection';
 import { type ClusterPart, emptySavedCluster, recordGap, type SavedCluster } from '../savedCluster';
@@ -31,10 +32,11 @@ type Read = (connection: ReadOnlyConnection, cluster: SavedCluster) => Promise<v
  * @throws CliRefusal if no address answers with a list of running brokers
  */
 export async function readRunningCluster(
+  invocation: Invocation,
   bootstrap: readonly Address[],
   configFile: string | undefined,
 ): Promise<SavedCluster> {
-  const options = configFile === undefined ? {} : await connectionOptions(configFile);
+  const options = configFile === undefined ? {} : await connectionOptions(invocation, configFile);
   const cluster = emptySavedCluster();
   const readFrom: ReadFrom = (address, read) =>
     new BrokerConnection(address, options)

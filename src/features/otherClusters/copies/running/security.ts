@@ -4,7 +4,8 @@ import { createSecureContext, rootCertificates, type ConnectionOptions as TlsOpt
 import type { SASLOptions } from '@platformatic/kafka';
 import { javaHashMapOrder } from '../../../../base/jvm/hashOrder';
 import { fileSystem } from '../../../../host/host';
-import { currentCommand, pathToOpen } from '../../../../host/process/commandState';
+import type { Invocation } from '../../../../host/interfaces/processes';
+import { pathToOpen } from '../../../../host/process/commandState';
 import { fileBytes } from '../../../common/command/arguments/fileBytes';
 import { propertiesIn } from '../../../common/command/arguments/propertiesFile';
 import { CliRefusal } from '../../../common/command/context';
@@ -21,7 +22,7 @@ const mechanisms = ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'] as const;
  * secret.
  * @throws CliRefusal that names the setting to correct
  */
-export async function connectionOptions(file: string): Promise<ClientOptions> {
+export async function connectionOptions(invocation: Invocation, file: string): Promise<ClientOptions> {
   const properties = propertiesIn(fileBytes(file), file);
   const settings: Settings = new Map([...properties].map(([name, value]) => [name, valueOfSetting(name, value)]));
   for (const [name, value] of settings)
@@ -38,7 +39,7 @@ export async function connectionOptions(file: string): Promise<ClientOptions> {
     ...(retries >= 0 && { retries }),
     ...(requestTimeout > 0 && { requestTimeout }),
     ...(protocol.startsWith('SASL') && { sasl: saslOptions(settings) }),
-    ...(protocol.endsWith('SSL') && (await tlsOptions(settings))),
+    ...(protocol.endsWith('SSL') && (await tlsOptions(invocation, settings))),
   };
 }
 
@@ -84,8 +85,11 @@ function saslOptions(settings: Settings): SASLOptions {
   return { mechanism, username, password };
 }
 
-async function tlsOptions(settings: Settings): Promise<Pick<ClientOptions, 'tls' | 'otherTls'>> {
-  const ca = [...((await readStore(settings, 'ssl.truststore'))?.certificates ?? trustedCertificates())];
+async function tlsOptions(
+  invocation: Invocation,
+  settings: Settings,
+): Promise<Pick<ClientOptions, 'tls' | 'otherTls'>> {
+  const ca = [...((await readStore(settings, 'ssl.truststore'))?.certificates ?? trustedCertificates(invocation))];
   if (ca.length === 0) throw new CliRefusal(['The trust store has no certificate. Check ssl.truststore.location']);
   const keyStore = await readStore(settings, 'ssl.keystore');
   // Java trusts every certificate of a trust store, not only the roots.
@@ -131,12 +135,9 @@ function clientIdentities({ keys, certificates }: KeyStore, passphrase = ''): re
  * Node's root certificates, plus those in the file that the variable NODE_EXTRA_CA_CERTS names. Node has not loaded
  * that file, because bin/kafka-lab.cjs clears the variable while Node starts. A missing or unreadable file is ignored.
  */
-function trustedCertificates(): readonly string[] {
+function trustedCertificates(invocation: Invocation): readonly string[] {
   try {
-    return [
-      ...rootCertificates,
-      fileSystem().readText(pathToOpen(currentCommand().environment.NODE_EXTRA_CA_CERTS ?? '')),
-    ];
+    return [...rootCertificates, fileSystem().readText(pathToOpen(invocation.environment.NODE_EXTRA_CA_CERTS ?? ''))];
   } catch {
     return rootCertificates;
   }

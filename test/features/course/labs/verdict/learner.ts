@@ -12,9 +12,9 @@ import {
   setupAndSolution,
   solutionOf,
 } from '../../../../../src/features/course/labs/running/solutions';
-import { Output } from '../../../../../src/host/terminal/output';
 import { activeLab } from '../../../../../src/storage/locations/clusterPaths';
 import { withSession } from '../../../../../src/storage/sessions/openSessions';
+import { plainCommand } from '../../../../cli/plainCommand';
 import { projectFolder } from '../../../../process/sandbox';
 import { choices, generatedWays, liveServer } from './otherWays';
 import { TypedShell } from './prompt';
@@ -25,8 +25,9 @@ import { TypedShell } from './prompt';
 
 export const host = {
   runCall: (call) => answerCall({ ...call, givesUpAfterMs: 15 * 60_000 }),
+  invocation: plainCommand().invocation,
   readCall,
-  withCluster: (path, action) => withSession(path, new Output(() => {}), action),
+  withCluster: (path, action) => withSession(path, plainCommand().streams, action),
   wallClock: Date.now,
   packageFolder: projectFolder,
 };

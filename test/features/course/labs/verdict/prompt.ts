@@ -6,7 +6,7 @@ import { onTestFinished } from 'vitest';
 import { runCommand } from '../../../../../src/entry/commands';
 import { currentHost, useHost } from '../../../../../src/host/host';
 import { portableShell } from '../../../../../src/host/portableShell';
-import { innerCommandState, runWithState } from '../../../../../src/host/process/commandState';
+import { innerInvocation, runWithInvocation } from '../../../../../src/host/process/commandState';
 import { capturingStreams } from '../../../../../src/host/terminal/streams';
 
 /** `kafka-lab shell` in this process, on a made-up terminal of 80 columns. It ends with the test. */
@@ -52,7 +52,7 @@ export class TypedShell {
     });
     host.files.makeFolder(join(this.folder, 'work'));
     const environment = { XDG_DATA_HOME: this.folder, NO_COLOR: '1', KAFKA_LAB_NO_HINTS: '1', KAFKA_LAB_DEBUG: '1' };
-    const state = innerCommandState({
+    const state = innerInvocation({
       folder: join(this.folder, 'work'),
       environment: { ...environment, ...variables },
       ownsProcess: false,
@@ -63,7 +63,7 @@ export class TypedShell {
     const streams = { ...captured, isTerminal: () => true, shownColumns: 80 };
     return new Promise((resolve, reject) => {
       this.onPrompt = resolve;
-      this.ended = runWithState(state, () => runCommand('kafka-lab', argv, streams));
+      this.ended = runWithInvocation(state, () => runCommand('kafka-lab', argv, streams));
       this.ended.then(() => this.onEnd(), reject);
     });
   }
