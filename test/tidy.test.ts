@@ -476,6 +476,24 @@ describe('the folders of src', () => {
     expect(offenders((file) => isGivenIt(file) && !isIn(file.path, mayAskHost), asksHost)).toEqual([]);
   });
 
+  test('no module keeps a host or its files in a variable', () => {
+    const keepsHost =
+      /^(?:let|const) (?:\w+|\{[^}]*\}) = (?:currentHost|fileSystem)\(\)|^let \w+: (?:Host|FileSystem)\b/m;
+    expect('const { files } = currentHost();').toMatch(keepsHost);
+    expect(files.filter(({ code }) => keepsHost.test(code)).map(({ path }) => path)).toEqual([]);
+  });
+
+  test('a command of kafka-lab reads a properties file only through propertiesFile', () => {
+    const parsing = files.filter(
+      ({ path, code }) => isIn(path, ['features', 'cli']) && /\bparseProperties\(/.test(code),
+    );
+    expect(parsing.map(({ path }) => path).sort()).toEqual([
+      'features/advice/explain/hints/hintFacts.ts',
+      'features/common/command/arguments/propertiesFile.ts',
+      'features/course/labs/operator/fileDamage.ts',
+    ]);
+  });
+
   test('only sim emits records', () => {
     expect(offenders(({ path }) => !isIn(path, ['sim']), /\bemit\(/)).toEqual([]);
   });
