@@ -292,6 +292,14 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'features/views/changes',
     'features/views/description',
   ],
+  'features/waysIn/scripts/recording': [
+    ...forCommands,
+    'features/course/labs',
+    'features/waysIn/api',
+    'features/waysIn/completion',
+    'features/waysIn/scripts',
+    'features/waysIn/shell',
+  ],
   'features/waysIn/serve': [
     ...forCommands,
     'features/advice/explain/glossary/entries',
@@ -700,7 +708,7 @@ test("only replaceUserFile replaces a user's file", () => {
     ...below('features/course/labs', 'handIns/bestAttempt handIns/learnerId real/kafkaHome running/sandbox'),
     ...below('features/operations', 'docker/copy servers/brokerLogs servers/pendingServers servers/serverProcess'),
     ...below('features/common/command', 'cluster/lossTrial cluster/markedDirs scripts/testedScript'),
-    ...below('features/waysIn', 'scripts/inBash serve/servedPorts'),
+    ...below('features/waysIn', 'scripts/inBash scripts/recording/recorder serve/servedPorts'),
     ...below('site', 'paste/tryCopy'),
     ...below('storage', 'locations/clusterPaths locations/userFolder sessions/foregroundNodes store/oldFile'),
     ...below('storage/files', 'backups labProgress preparedFiles shellHistory stepRuns'),
@@ -708,6 +716,7 @@ test("only replaceUserFile replaces a user's file", () => {
   // These check first that the path is free, or that it has a cluster, an export or a generated file of kafka-lab.
   const onlyOwnFiles = [
     ...below('features', 'course/labs/attempt/packedLab operations/setup/kafkaHome'),
+    ...below('features/waysIn', 'scripts/recording/lessonFile'),
     ...below('features/common/commandsOnPath', 'binScripts windowsScripts'),
     ...below('site', 'files/fileService'),
     ...below('storage', 'files/createCluster'),

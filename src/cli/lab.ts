@@ -1,12 +1,15 @@
 import { type Command, Option } from 'commander';
 import { profiles } from '../base/profiles/profiles';
+import { languageCodes } from '../base/text/language';
 import { type CliContext, CliUsageError } from '../features/common/command/context';
 import { requireInstalledTool } from '../features/common/command/installedTool';
 import type { FormatOption } from '../features/common/command/printing/output';
 import type { LintOptions } from '../features/course/labs/commands/lint';
 import type { RunOptions } from '../features/course/labs/commands/run';
 import type { RealOptions } from '../features/course/labs/commands/runReal';
+import type { RecordOptions } from '../features/waysIn/scripts/recording/recordLab';
 import { formatOption, invalidValue, refuseUnknownSubcommand, wholeNumber } from './arguments';
+import { cliHelp } from './completion';
 import { example } from './help';
 
 /** `kafka-lab lab`: the commands for learners and authors. Each one loads its libraries only when it runs. */
@@ -34,14 +37,38 @@ export function addLabCommand(program: Command, context: CliContext): void {
     .command('new')
     .purpose('reads')
     .argument('<name>', 'id of the lab and name of its file: lowercase letters, digits and -')
-    .description('for authors: create a small example lab that you can edit')
+    .description('for authors: record a lab, make one of a script, or create a small example')
+    .option('--record', 'open a prompt on a new cluster; your commands and comments become the lab')
     .option('--from <script>', "take a script's commands, output and checks; each comment begins a step")
-    .addHelpText('after', example('kafka-lab lab new my-lab', 'kafka-lab lab new crash --from crash.sh'))
-    .action(async (name: string, { from }: { readonly from?: string }) =>
-      from === undefined
-        ? (await import('../features/course/labs/commands/new')).createLab(context, name)
-        : (await import('../features/waysIn/scripts/labFromScript')).createLabFromScript(context, name, from),
-    );
+    .addOption(
+      new Option('--translate <language>', 'with --record or --from: also write a translation').choices([
+        'en',
+        ...languageCodes,
+      ]),
+    )
+    .addHelpText(
+      'after',
+      example(
+        'kafka-lab lab new failover --record',
+        'kafka-lab lab new crash --from crash.sh',
+        'kafka-lab lab new my-lab',
+      ),
+    )
+    .action(async (name: string, options: RecordOptions & { readonly record?: true }) => {
+      if (options.record) {
+        const { recordLab } = await import('../features/waysIn/scripts/recording/recordLab');
+        return recordLab(context, name, options, {
+          ownHelp: (names) => cliHelp(program, names, context),
+          lint: (files) => lintFiles(context, files, { yes: true, format: 'text' }),
+        });
+      }
+      if (options.from !== undefined) {
+        const { createLabFromScript } = await import('../features/waysIn/scripts/labFromScript');
+        return createLabFromScript(context, name, options.from, options);
+      }
+      if (options.translate) throw new CliUsageError(["option '{0}' needs '{1}'", '--translate', '--from']);
+      return (await import('../features/course/labs/commands/new')).createLab(context, name);
+    });
   lab
     .command('lint')
     .purpose('reads')
@@ -52,13 +79,7 @@ export function addLabCommand(program: Command, context: CliContext): void {
     .option('--strict', 'treat warnings as errors')
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab lab lint my-lab.md --yes'))
-    .action(async (files: readonly string[], options: LintOptions) => {
-      const { lint } = await import('../features/course/labs/commands/lint');
-      const { exerciseLinter } = await import('../features/course/practice/commands/lint');
-      const { drillLinter } = await import('../features/course/drills/lint/lintDrill');
-      const { examLinter } = await import('../features/course/exams/lintExam');
-      return lint(context, files, options, drillLinter, examLinter, exerciseLinter);
-    });
+    .action((files: readonly string[], options: LintOptions) => lintFiles(context, files, options));
   lab
     .command('run')
     .purpose('reads')
@@ -97,6 +118,14 @@ export function addLabCommand(program: Command, context: CliContext): void {
         kafkaHome,
       });
     });
+}
+
+async function lintFiles(context: CliContext, files: readonly string[], options: LintOptions): Promise<void> {
+  const { lint } = await import('../features/course/labs/commands/lint');
+  const { exerciseLinter } = await import('../features/course/practice/commands/lint');
+  const { drillLinter } = await import('../features/course/drills/lint/lintDrill');
+  const { examLinter } = await import('../features/course/exams/lintExam');
+  return lint(context, files, options, drillLinter, examLinter, exerciseLinter);
 }
 
 function addLearnerCommands(lab: Command, context: CliContext): void {

@@ -58,7 +58,8 @@ test('the first lesson works', async () => {
 test.each(commands.filter((name) => !longRunning.includes(name)))('%s: its examples work', async (name) => {
   const [, shown = []] = [...sections(helps.get(name)!)].find(([heading]) => /^Examples?:/.test(heading)) ?? [];
   // Examples with --real need a real Kafka cluster, which only `npm run test:long -- real-labs` has.
-  const examples = shown.filter((line) => !line.includes(' --real '));
+  // A recording needs typed lines. See recordLab.test.ts.
+  const examples = shown.filter((line) => !line.includes(' --real ') && !line.endsWith(' --record'));
   expect(examples.filter((line) => line.includes(`kafka-lab ${name}`) || name === 'env')).not.toEqual([]);
   // Each example of init needs its own folder.
   for (const lines of name === 'init' ? examples.map((line) => [line]) : [examples]) {

@@ -19,8 +19,8 @@ const guide = namesIn(join(projectFolder, 'docs/guide'))
 const otherLanguages = {
   'docs/guide/install.md': 'sh', // readme.full.test.ts
   'docs/guide/follow-a-course.md': 'sh', // test/process/kafkaHome.full.test.ts
-  'docs/guide/learn.md': 'sh', // test/features/course/learn/wholeCourse.full.test.ts, also for the next one
-  'docs/guide/trainers.md': 'sh',
+  'docs/guide/learn.md': 'sh', // test/features/course/learn/wholeCourse.full.test.ts
+  'docs/guide/trainers.md': 'sh', // test/features/waysIn/scripts/recordLab.test.ts, and wholeCourse
   'docs/guide/trainers.ko.md': 'sh', // test/cli/koreanTerminal.full.test.ts
   'docs/guide/real-cluster.md': 'sh', // realCluster.full.test.ts
   'docs/guide/real-cluster.ko.md': 'sh', // the same commands

@@ -106,8 +106,9 @@ function checkOfChoice(question: string, choice: string): string | undefined {
   if (counted) return `${counted} isr at least ${choice}\n${counted} isr at most ${choice}`;
   const [, listed] = /Which brokers are in the ISR of (\S+)/.exec(question) ?? [];
   if (listed) return `${listed} isr ${choice}`;
-  const fate = /records of pay (?:are (lost)|(wait))/.exec(question);
-  return fate ? `records pay ${fate[1] ?? 'waiting'} ${choice}` : undefined;
+  const fate = /records of pay are (lost|committed)/.exec(question)?.[1];
+  if (fate === 'committed') return `pay-0 high-watermark ${choice}`;
+  return fate && `records pay lost ${choice}`;
 }
 
 /** The choices whose mark differs from what the cluster shows after their step. */
@@ -168,7 +169,7 @@ test('the lab of a random story passes lint, needs each change, and has true ans
     await project.ok(`kafka-lab init --profile ${profile} --brokers 4 --seed 7 --clock manual`);
     await project.ok(createPay.replace('1:2:3', assignment));
     for (const [move, pick] of picks) for (const line of moves[move]!(typist, pick)) mayFail(await project.run(line));
-    await project.ok('kafka-lab export --script story.sh', 'kafka-lab lab new story --from story.sh');
+    await project.ok('kafka-lab export --script story.sh', 'kafka-lab lab new story --from story.sh --translate ko');
     const found = await faultsOf(project);
     if (found.length > 0) faults.push([project.read('story.sh'), ...found].join('\n'));
     const lab = readLab(project.read('story.md')).lab!;

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { eveningLabs, homeworkWithSlips, linesOfSteps } from '../features/course/learn/trainersClass';
+import { createPay, Project } from '../features/waysIn/scripts/project';
 import { isLong } from '../long';
 import { browserPath, SiteBrowser } from './browser';
 import { Visitor } from './visitor';
@@ -66,6 +67,25 @@ describe.skipIf(!browserPath)("the trainers' class in the page", () => {
     const report = oneLine(await trainer.terminal.run('kafka-lab lab report . --out class.html'));
     expect(report).not.toContain('two people');
     expect(String((await trainer.download('Download')).buffer)).toContain('1 of 1 missed lab 45');
+  });
+
+  test('the guide takes a recorded lab, and leads back to it after Leave the lab', async () => {
+    const trainer = new Project();
+    const input = `${createPay}\n# The leader stops.\nkafka-lab broker stop 1\n`;
+    expect(await trainer.run('kafka-lab lab new demo --record', { input })).toMatchObject({ exitCode: 0 });
+    const visitor = new Visitor(await browser.open());
+    const { terminal, guide } = visitor;
+    await terminal.waitFor('prompt');
+    await visitor.drop('demo.md', trainer.read('demo.md'));
+    await visitor.press('Start the lab: demo.md');
+    await visitor.waitForText(guide, 'The cluster runs Kafka');
+    for (const line of [createPay, 'kafka-lab lab next']) await terminal.run(line);
+    await visitor.press('broker 3', guide);
+    await terminal.run('kafka-lab broker stop 1 && kafka-lab lab quit');
+    await visitor.press('Continue lab demo: Demo', guide);
+    await visitor.waitForText(guide, 'The leader stops');
+    await terminal.run('kafka-lab lab check');
+    await visitor.waitForText(guide, /The right answer is "broker 2".*first of the replicas 1,2,3/s);
   });
 
   test('the guide stays at a start that has failed', async () => {

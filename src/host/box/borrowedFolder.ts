@@ -144,9 +144,3 @@ export class BorrowedFolder {
     return target !== undefined && unlessFailed(() => this.host.files.readLink(path)) === target ? target : path;
   }
 }
-
-/** Whether a text has a file's name, and not only a longer one that contains it. */
-export function hasName(text: string, name: string): boolean {
-  const parts = text.split(name);
-  return parts.some((after, at) => at > 0 && !/[\w.-]$/.test(parts[at - 1]!.slice(-1)) && !/^[\w.-]/.test(after));
-}

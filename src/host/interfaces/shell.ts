@@ -230,6 +230,8 @@ export interface Shell {
   runScript(script: Script, tools: ShellTools): Promise<number>;
   /** While `action` runs, Ctrl-C stops only the running line. */
   withPromptShell<T>(tools: ShellTools, action: (shell: PromptShell) => Promise<T>): Promise<T>;
+  /** The same with the built-in shell. Undefined if `withPromptShell` has that shell. */
+  readonly withBuiltInPrompt?: Shell['withPromptShell'];
   /** Whether a loop, a quote or a here-document is open at the end of a text. */
   needsMoreInput(text: string): boolean;
   /** Turns a command that was typed at the prompt into the language of bash. Default: it is in that language. */

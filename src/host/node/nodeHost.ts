@@ -26,7 +26,7 @@ import { LabBash } from './shell/labBash';
 import { programSupport } from './shell/programSupport';
 import { startingServers } from './shell/startingJobs';
 import { isOpenInBash, PromptBash, runBashScript } from './shell/userBash';
-import { unixShell, windowsShell } from './shell/withoutBash';
+import { unixShell, windowsShell, withBuiltInPrompt } from './shell/withoutBash';
 import { beforeSignalEnd, forgetInterrupt, sleepUntilSignal } from './signals';
 import { keepingSqliteLocks, keepLocksOf } from './sqliteLocks';
 import { nodeTerminal } from './terminal/nodeTerminal';
@@ -81,6 +81,7 @@ const bash: Shell = {
     new LabBash(folder, tools, answerCall, linksFolder, timeoutMs, clock),
   runScript: (script, tools) => runBashScript(script, tools),
   withPromptShell: (tools, action) => PromptBash.use(tools, action),
+  withBuiltInPrompt: (tools, action) => withBuiltInPrompt(tools, action),
   needsMoreInput: (text) => isOpenInBash(text),
 };
 

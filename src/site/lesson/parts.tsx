@@ -88,7 +88,10 @@ interface QuestionProps {
   readonly subcommand: 'answer' | 'review';
 }
 
-/** A question with its choices or its field. After the learner's answer, the question is folded below it. */
+/**
+ * A question with its choices or its field. After the learner's answer, the question is folded below it. A button sends
+ * its position with a full stop, because a bare number may also be the text of another choice.
+ */
 export function Question({ question: { text, choices, answer }, subcommand }: QuestionProps) {
   const giveAnswer = (value: string) =>
     runInTerminal(shellText(['kafka-lab', 'lab', subcommand, ...(value.startsWith('-') ? ['--'] : []), value]));
@@ -109,7 +112,7 @@ export function Question({ question: { text, choices, answer }, subcommand }: Qu
     <div class="site-card site-stack site-open-question" data-news>
       <Prose text={text} />
       {choices.map((choice, index) => (
-        <button key={index} type="button" class="site-choice" onClick={() => giveAnswer(String(index + 1))}>
+        <button key={index} type="button" class="site-choice" onClick={() => giveAnswer(`${index + 1}.`)}>
           <InlineText text={choice} />
         </button>
       ))}

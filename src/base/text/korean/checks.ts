@@ -208,6 +208,7 @@ export const checkSentences = {
   // Events in plain words.
   'had an unclean election': '언클린 선출을 겪은',
   'had a clean election': '클린 선출을 겪은',
+  'got its leader from kafka-leader-election': 'kafka-leader-election으로 리더가 바뀐',
   'had a preferred election': '선호 리더 선출을 겪은',
   'had a change of leader': '리더를 새로 선출한',
   'lost a member of its ISR': 'ISR에서 레플리카를 잃은',

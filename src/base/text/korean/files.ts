@@ -72,8 +72,7 @@ export const fileSentences = {
     '{0} 명령은 시뮬레이션하지 않습니다. 먼저 {1} 명령을 실행한 뒤 {2} 명령을 대신 쓰세요.',
   'jps and ps do not show this simulated node. To kill it:':
     '시뮬레이션 노드는 jps나 ps에 나오지 않습니다. 강제 종료하려면:',
-  '{0} reaches the cluster only while this runs: kafka-lab serve &':
-    '{0} 접속은 다음 명령이 실행 중일 때만 됩니다: kafka-lab serve &',
+  '{0} reaches the cluster only while this runs: {1} &': '{0} 접속은 다음 명령이 실행 중일 때만 됩니다: {1} &',
   'Tab completes. Leave with exit or Ctrl-D.': 'Tab은 자동 완성, exit이나 Ctrl-D는 종료.',
   'Short words: {0}': '짧은 명령: {0} (힌트, 다음, 종료처럼 한글로 입력해도 됩니다)',
   drill: '훈련',

@@ -104,7 +104,6 @@ export const helpSentences = {
     '내 이름. 생략하면 터미널에서는 한 번 묻고, 그 밖에는 사용자 이름을 씁니다',
   'the file to write; default: NAME-LAB.json in this folder': '저장할 파일. 생략하면 이 폴더의 이름-실습.json',
   'files from learners, or folders with such files': '학습자의 제출 파일 또는 제출 파일이 든 폴더',
-  'for authors: create a small example lab that you can edit': '작성자용: 고쳐 쓸 수 있는 작은 예제 실습을 만듭니다',
   'id of the lab and name of its file: lowercase letters, digits and -':
     '실습 ID이자 파일 이름. 영문 소문자, 숫자, -를 쓸 수 있습니다',
   'for authors: check that labs work as written, in every profile that they name':
@@ -199,6 +198,5 @@ export const helpSentences = {
   'Common questions: kafka-lab help faq    Version: kafka-lab --version':
     '자주 묻는 질문: kafka-lab help faq    버전: kafka-lab --version',
   'The manual: {0}': '매뉴얼: {0}',
-  'Watch a lesson: kafka-lab tour    Take the course: kafka-lab learn':
-    '둘러보기: kafka-lab tour    학습 과정: kafka-lab learn',
+  'Watch a lesson: {0}    Take the course: {1}': '둘러보기: {0}    학습 과정: {1}',
 } as const;

@@ -1,4 +1,4 @@
-/** `export --script` and `lab new --from`. */
+/** `export --script`, and `lab new` with `--from` and `--record`. */
 export const recordedLabSentences = {
   // export --script
   'write the commands that have made the cluster, as a script that is also a test':
@@ -13,8 +13,8 @@ export const recordedLabSentences = {
   'Make a lab of it: {0}': '실습으로 만들기: {0}',
   'Its records seem to contain a password.': '레코드에 비밀번호가 들어 있는 것 같습니다.',
   'Save its output as a test: {0}': '출력을 테스트로 저장하기: {0}',
-  'No script gives this cluster: {0}. Nothing was written. Save the cluster itself: kafka-lab export cluster.klab':
-    '이 클러스터를 만드는 스크립트를 쓸 수 없습니다: {0}. 아무것도 저장하지 않았습니다. 클러스터 자체를 저장하기: kafka-lab export cluster.klab',
+  'No script gives this cluster: {0}. Nothing was written. Save the cluster itself: {1}':
+    '이 클러스터를 만드는 스크립트를 쓸 수 없습니다: {0}. 아무것도 저장하지 않았습니다. 클러스터 자체를 저장하기: {1}',
   'it comes from a compose file': 'compose 파일로 만든 클러스터임',
   'a consumer is still running': '컨슈머가 아직 실행 중임',
   '{0} ran at the same time as other commands': '{0}{이/가} 다른 명령과 동시에 실행됨',
@@ -66,8 +66,12 @@ export const recordedLabSentences = {
   'the group {0} commits its offsets': '그룹 {0} 오프셋 커밋',
   'the group {0} is deleted': '그룹 {0} 삭제',
   'time passes': '시간 경과',
-  '{0}, followed by a wait of {1}': '{0}, {1} 경과',
-  'the clock moves by {0}': '{0} 경과',
+  'you wait {0}': '{0} 경과',
+  '{0}, and you wait {1}': '{0} 뒤 {1} 경과',
+  'you wait {0}, and then {1}': '{0} 기다린 뒤 {1}',
+  '1 second': '1초',
+  '{0} seconds': '{0}초',
+  '{0} nodes': '노드 {0}개',
 
   // Its effects
   'no broker leads {0}': '{0}의 리더가 없어집니다',
@@ -103,20 +107,36 @@ export const recordedLabSentences = {
 
   // Its question
   'now {0}. {1}': '{0} 후 {1}',
-  'You run the commands of this step. {0}': '이 단계의 명령을 실행하면 {0}',
-  '{0} has the replicas {1}, and no leader.': '{0}의 레플리카는 {1}이고, 리더는 없습니다.',
-  '{0} has the replicas {1}. Broker {2} leads, and the ISR is {3}.':
-    '{0}의 레플리카는 {1}입니다. 리더는 브로커 {2}이고 ISR은 {3}입니다.',
+  'The partition {0} has the replicas {1}.': '파티션 {0}의 레플리카는 {1}입니다.',
+  'Broker {0} leads, and the ISR is {1}.': '리더는 브로커 {0}이고 ISR은 {1}입니다.',
+  'It has no leader, and the ISR is {0}.': '리더는 없고 ISR은 {0}입니다.',
+  'It has no leader, and the ISR is empty.': '리더는 없고 ISR은 비어 있습니다.',
+  'The ELR (eligible leader replicas) is {0}.': 'ELR(리더가 될 수 있는 레플리카)은 {0}입니다.',
+  '{0} is down.': '{0}{은/는} 내려가 있습니다.',
+  '{0} are down.': '{0}{은/는} 내려가 있습니다.',
+  'a moment': '조금',
+  'Broker {0} froze {1} ago, and still has its session.':
+    '브로커 {0}{은/는} {1} 전에 멈췄고, 세션은 아직 남아 있습니다.',
+  'Broker {0} went down {1} ago, and still has its session.':
+    '브로커 {0}{은/는} {1} 전에 죽었고, 세션은 아직 남아 있습니다.',
+  'Broker {0} is a slow follower, and fetches nothing.': '브로커 {0}{은/는} 느린 팔로워라서 복제를 하지 않습니다.',
+  'Broker {0} is a slow follower, and has fetched nothing for {1}.':
+    '브로커 {0}{은/는} 느린 팔로워라서 {1} 동안 복제를 하지 않았습니다.',
+  'The fault "{0}" is active.': '"{0}" 장애가 걸려 있습니다.',
+  'The cluster has no active controller.': '활성 컨트롤러가 없습니다.',
+  'The setting {0} is {1}.': '{0} 설정값은 {1}입니다.',
+  'Min ISR is {0}.': 'min ISR은 {0}입니다.',
   'The ISR of {0} is {1}, and min ISR is {2}.': '{0}의 ISR은 {1}이고 min ISR은 {2}입니다.',
-  '{0} has {1}.': '{0}에는 {1}가 있습니다.',
-  '{0} has {1}. Not committed yet: {2}.': '{0}에는 {1}가 있고, 그중 {2}개는 아직 커밋되지 않았습니다.',
+  'The topic {0} has {1}.': '토픽 {0}에는 {1}가 있습니다.',
+  'The topic {0} has {1}, and nothing is committed yet.': '토픽 {0}에는 {1}가 있고, 아직 커밋된 것은 없습니다.',
+  'The topic {0} has {1}, with only {2} committed.': '토픽 {0}에는 {1}가 있고, 그중 {2}개만 커밋되었습니다.',
+  'The log of broker {0} is empty.': '브로커 {0}의 로그는 비어 있습니다.',
+  'Broker {0} has only {1}.': '브로커 {0}에는 {1}만 있습니다.',
   'Which broker leads {0} then?': '{0}의 리더는 어느 브로커일까요?',
   'none yet': '리더 없음',
   'Which brokers are in the ISR of {0} then?': '{0}의 ISR에는 어느 브로커가 있을까요?',
   'How many replicas of {0} are in the ISR then?': '{0}의 ISR에는 레플리카가 몇 개 있을까요?',
   'How many acknowledged records of {0} are lost then?': '성공 응답을 받은 {0}의 레코드 중 몇 개가 유실될까요?',
-  'How many records of {0} are deleted then?': '{0}에서 삭제된 레코드는 모두 몇 개일까요?',
-  'How many records of {0} wait for their commit then?': '{0}에서 커밋을 기다리는 레코드는 몇 개일까요?',
   'How many records of {0} are committed then?': '{0}에서 커밋된 레코드는 모두 몇 개일까요?',
   'What happens to the write?': '결과는 어떻게 될까요?',
   // These three have the same length.
@@ -124,16 +144,77 @@ export const recordedLabSentences = {
   'It is written, but not committed.': '기록만 되고 커밋 전이다.',
   'It fails, and nothing is written.': '실패해서 기록되지 않는다.',
 
+  // The reason after it
+  'Take {0} as an example.': '{0}{을/를} 예로 들겠습니다.',
+  'A broker that shuts down leaves the ISR at once, without a timeout.':
+    '정상 종료하는 브로커는 타임아웃을 기다리지 않고 바로 ISR에서 빠집니다.',
+  'Broker {0} has truncated its log.': '브로커 {0}{이/가} 로그를 잘라 냈습니다.',
+  'None of its replicas is running.': '실행 중인 레플리카가 하나도 없습니다.',
+  'A replica outside the {0} may lack committed records.': '{0} 밖의 레플리카에는 커밋된 레코드가 없을 수 있습니다.',
+  'ISR and the ELR': 'ISR과 ELR',
+  'So only an unclean election could choose {0}.': '그래서 {0}{은/는} 언클린 선출로만 리더가 될 수 있습니다.',
+  'A record that the new leader lacks is gone, because all replicas copy its log.':
+    '모든 레플리카가 리더의 로그를 따르므로, 새 리더에 없는 레코드는 사라집니다.',
+  'A write with acks=all needs at least {0} replicas in the ISR, and the ISR is {1}.':
+    'acks=all 쓰기에는 ISR에 레플리카가 {0}개 이상 필요한데, ISR에는 브로커 {1}뿐입니다.',
+  'Consumers read only committed records, up to the high watermark.':
+    '컨슈머는 커밋된 레코드, 즉 하이 워터마크까지만 읽습니다.',
+  'A commit needs the whole ISR, so the leader waits for {0}.':
+    'ISR 전체가 복제해야 커밋되므로 리더는 {0}{을/를} 기다립니다.',
+  'The ISR is smaller than min ISR ({0}), so nothing is committed.':
+    'ISR이 min ISR({0})보다 작아서 아무것도 커밋되지 않습니다.',
+  'The high watermark has moved.': '하이 워터마크가 올라갔습니다.',
+  'A record is committed as soon as every replica in the ISR has it.':
+    '레코드는 ISR의 모든 레플리카에 복제되는 순간 커밋됩니다.',
+
   // lab new --from
   "take a script's commands, output and checks; each comment begins a step":
     '스크립트의 명령, 출력, 조건을 가져옵니다. 주석마다 새 단계가 시작됩니다',
-  'Wrote its translation {0}. Give it the same changes, or delete it.':
-    '번역본 {0}도 저장했습니다. 원본과 함께 고치거나, 필요 없으면 지우세요.',
+  'with --record or --from: also write a translation': '--record나 --from과 함께: 번역본도 저장합니다',
+  'Wrote its translation {0}. Give it the same changes.': '번역본 {0}도 저장했습니다. 원본과 함께 고치세요.',
+  'The lab has "{0}" in place of each value that may be a password.':
+    '비밀번호일 수 있는 값은 실습에서 {0}{으로/로} 바꿨습니다.',
+  'The consumer below has `--timeout-ms`, so it ends with a TimeoutException when no more records come.':
+    '아래 컨슈머는 `--timeout-ms` 때문에 레코드가 더 오지 않으면 TimeoutException을 내고 끝납니다.',
   'The cluster runs Kafka {0} with {1}.': '클러스터는 {1} 모드의 Kafka {0}입니다.',
   'It has {0} brokers.': '브로커는 {0}대입니다.',
   '{0} cannot become a lab: {1}': '{0}{을/를} 실습으로 만들 수 없습니다: {1}',
-  'it fails as a test: {0}. See: {1}': '테스트로 실행하면 실패함: {0}. 자세히 보기: {1}',
+  'it fails as a test: {0}': '테스트로 실행하면 실패함: {0}',
   'it has no command for a learner': '학습자가 실행할 명령이 없음',
   'its commands give another cluster in a lab, which has no files from other folders':
     '실습에서는 명령의 결과가 다름. 실습에는 다른 폴더의 파일이 없음',
+
+  // lab new --record
+  'for authors: record a lab, make one of a script, or create a small example':
+    '작성자용: 실습을 녹화하거나, 스크립트로 만들거나, 작은 예제를 만듭니다',
+  'open a prompt on a new cluster; your commands and comments become the lab':
+    '새 클러스터에서 프롬프트를 엽니다. 입력한 명령과 주석이 실습이 됩니다',
+  'Recording {0} on a cluster of its own. Each line is saved in {1}.':
+    '별도 클러스터에서 {0}{을/를} 녹화합니다. 입력한 줄은 바로 {1}에 저장됩니다.',
+  'A line that begins with # is your text, and begins a step.':
+    '#으로 시작하는 줄은 설명이 되고, 새 단계를 시작합니다.',
+  'For another cluster, begin with a line such as: {0}': '다른 클러스터를 쓰려면 첫 줄에 이렇게 입력하세요: {0}',
+  'The clock moves only when a command waits. Type exit to write the lab.':
+    '시계는 명령이 기다릴 때만 움직입니다. exit를 입력하면 실습을 저장합니다.',
+  'The lesson leaves line {0} out, because its command has no end.':
+    '{0}번째 줄은 명령이 끝나지 않아서 실습에 넣지 않습니다.',
+  'The lesson leaves this line out.': '이 줄은 실습에 넣지 않습니다.',
+  'The lesson leaves this line out. The cluster is as before it.':
+    '이 줄은 실습에 넣지 않습니다. 클러스터는 이 줄을 실행하기 전으로 되돌렸습니다.',
+  'The lesson has a command that a learner can repeat:': '실습에는 학습자가 그대로 실행할 수 있는 명령으로 넣습니다:',
+  'A recording stays on its own cluster. To end it, type exit':
+    '녹화 중에는 녹화용 클러스터만 쓸 수 있습니다. 녹화를 끝내려면 exit를 입력하세요',
+  'A lab has the simulated clock, so a recording has it too':
+    '실습은 시뮬레이션 시계를 쓰므로 녹화 중에도 바꿀 수 없습니다',
+  'Only the first command of a recording can create its cluster': '클러스터는 녹화의 첫 명령으로만 만들 수 있습니다',
+  'A lab cannot begin with the cluster of {0}': '{0}{으로/로} 만든 클러스터에서는 실습을 시작할 수 없습니다',
+  'Nothing was recorded, so there is no lab': '녹화된 내용이 없어서 실습을 만들지 않았습니다',
+  'Wrote {0}. Send it to your learners, who start it like this:':
+    '{0}{을/를} 저장했습니다. 학습자에게 보내면 이렇게 시작할 수 있습니다:',
+  '{0}. Your lines are saved in {1}. Correct that file, then run: {2}':
+    '{0}. 입력한 내용은 {1}에 저장되어 있습니다. 이 파일을 고친 뒤 실행하세요: {2}',
+
+  // lab answer
+  '{0} is the position of one choice, and the number in another. Answer {1} for "{2}", or {3} for "{4}"':
+    '{0}{은/는} 보기 번호일 수도, 보기에 적힌 숫자일 수도 있습니다. 번호 뒤에 마침표를 붙여 답하세요: "{2}" → {1} / "{4}" → {3}',
 } as const;

@@ -60,11 +60,11 @@ function countAspect(count: PartitionCount): Aspect<undefined> {
 
 /** The active faults, such as "slow-follower 3". They are sorted, so the order of the commands does not matter. */
 export function faultNames(view: StoredCluster): readonly string[] {
-  return view
-    .faults()
-    .map(({ kind, target }) => `${kind} ${target}`.trim())
-    .sort();
+  return view.faults().map(faultName).sort();
 }
+
+export const faultName = ({ kind, target }: ReturnType<StoredCluster['faults']>[number]): string =>
+  `${kind} ${target}`.trim();
 
 function unwritableLabel(topics: string): Phrase {
   return topics === ''

@@ -1,4 +1,5 @@
 import { settingIn } from '../../../base/profiles/settingValues';
+import type { Cause } from '../../../sim/model/causes';
 import { noLeader } from '../../../sim/model/cluster';
 import { brokerSetting } from '../../../sim/model/effectiveConfig';
 import type { FaultKind } from '../../../sim/model/faults';
@@ -12,6 +13,7 @@ import {
   initialPartitionState,
   type PartitionState,
 } from '../../../sim/story/partitionStory';
+import { readKafkaCall } from '../command/arguments/kafkaCall';
 import type { Aspect } from './aspect';
 import { eventLabel, eventMessage } from './eventWording';
 import { requireKnownNode, requireKnownTopic, requireKnownTopicOrPartition } from './knownNames';
@@ -32,6 +34,8 @@ export interface EventFilter {
 interface Transition {
   readonly record: ClusterRecord;
   readonly previous?: ClusterRecord | undefined;
+  /** Only a record about a partition has it. */
+  readonly cause?: Cause;
   readonly before: PartitionState | undefined;
   readonly after: PartitionState | undefined;
   /** The record starts a node whose process had ended. */
@@ -52,11 +56,17 @@ const hasExtraIsrMember = (state: PartitionState | undefined, other: PartitionSt
 const beginsFault = (record: ClusterRecord, kind: FaultKind) =>
   record.type === 'FaultRecord' && record.kind === kind && record.sinceMs !== null;
 
+const electionTools = ['kafka-leader-election', 'kafka-preferred-replica-election'];
+
+export const asksForElection = (cause: Cause): boolean =>
+  cause.kind === 'command' && electionTools.includes(readKafkaCall(cause.words)?.tool ?? '');
+
 export const eventMatchers = {
   'unclean election': isUnclean,
   'clean election': (change) => isElection(change) && !isUnclean(change),
   'preferred election': (change) =>
     isElection(change) && electionType(change.before!, change.after!, isUnclean(change)) === 'preferred',
+  'manual election': (change) => isElection(change) && asksForElection(change.cause!),
   election: isElection,
   'isr shrink': ({ before, after }) => hasExtraIsrMember(before, after),
   'isr growth': ({ before, after }) => hasExtraIsrMember(after, before),
@@ -182,7 +192,7 @@ function* transitionsOf(view: StoredCluster): Iterable<readonly [Transition, rea
   const states = new Map<string, PartitionState>();
   const configs = new PastConfigs(view.profile);
   const hasEnded = new Map<number, boolean>();
-  for (const { record } of view.past.records()) {
+  for (const { record, cause } of view.past.records()) {
     configs.apply(record);
     if (record.type === 'TopicRecord') names.set(record.topicId, record.name);
     if (record.type === 'NodeProcessRecord') {
@@ -204,6 +214,6 @@ function* transitionsOf(view: StoredCluster): Iterable<readonly [Transition, rea
     if (after) states.set(key, after);
     const isUnthrottledCopy = before !== undefined && endsUnthrottledCopy(configs, topic, before, after!);
     const fallsBelowMinIsr = before !== undefined && shrinksBelowMinIsr(configs, topic, before, after!);
-    yield [{ record, before, after, isUnthrottledCopy, fallsBelowMinIsr }, [topic, key]];
+    yield [{ record, cause, before, after, isUnthrottledCopy, fallsBelowMinIsr }, [topic, key]];
   }
 }

@@ -7,6 +7,7 @@ const wordings = {
   'unclean election': ['partition', ['had an unclean election']],
   'clean election': ['partition', ['had a clean election']],
   'preferred election': ['partition', ['had a preferred election']],
+  'manual election': ['partition', ['got its leader from kafka-leader-election']],
   election: ['partition', ['had a change of leader']],
   'isr shrink': ['partition', ['lost a member of its ISR']],
   'isr growth': ['partition', ['gained a member of its ISR']],

@@ -77,7 +77,8 @@ export const realClusterReading: Reading = {
 export function coursePlan(context: CliContext, course: readonly CourseLab[]): CoursePlan {
   const { home } = context;
   const labs = withLabProgress(context, course);
-  const latestId = latestLab(home)?.id;
+  const latestProgress = latestLab(home);
+  const latestId = latestProgress?.id;
   const latestAt = labs.findIndex(({ lab }) => lab.front.id === latestId);
   const latest = labs[latestAt];
   const onwards = [...labs.slice(latestAt + 1), ...labs.slice(0, latestAt + 1)];
@@ -119,6 +120,7 @@ export function coursePlan(context: CliContext, course: readonly CourseLab[]): C
     roundComesFirst && unfinishedRound,
     latest?.progress?.finishedMs === null &&
       !isOnlyReread(latest.progress) && { ...labOffer(latest), isUnfinished: true },
+    !latest && latestProgress && offerOfSentLab(home, latestProgress),
     progress.questionsDue > 0 && {
       kind: 'review',
       title: ['Review the missed questions'],
@@ -148,6 +150,18 @@ function labOffer(listed: ListedLab): Offer {
     title: [sentence, nameOf(listed), escapeControls(lab.front.title)],
     command: startCommand(lab),
     ...(listed.state === 'done' && { isRepeated: true }),
+  };
+}
+
+/** A trainer's lab that was started by its file is in no list, so only this offer leads back to it. */
+function offerOfSentLab(home: string, progress: Progress): Offer | undefined {
+  const { id, title, finishedMs } = progress;
+  if (finishedMs !== null || isOnlyReread(progress) || activityIn(home).labId === id) return undefined;
+  return {
+    kind: 'lab',
+    title: ['Continue lab {0}: {1}', id, escapeControls(title)],
+    command: shellLine`kafka-lab lab start ${id}`,
+    isUnfinished: true,
   };
 }
 

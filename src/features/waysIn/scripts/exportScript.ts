@@ -20,7 +20,7 @@ import { mayHavePassword, NoLinkPossible, readCluster } from '../../course/share
 import type { ClusterLink } from '../../course/share/link';
 import { digestsOf, stepEndTimes, TooMuchWork } from '../../course/share/rebuild';
 import { commandsOf, type Trial, withNeededPauses } from './neededPauses';
-import { scriptStepsOf } from './scriptSteps';
+import { consumerTimeoutsMs, scriptStepsOf } from './scriptSteps';
 import { tryScript } from './scriptTrial';
 import { initWords } from './shellLines';
 import { type Part, Story } from './story/story';
@@ -37,10 +37,8 @@ export async function exportScript(context: CliContext, file: string, force: boo
   const path = absolutePath(file);
   if (!force && fileSystem().exists(path))
     throw new CliRefusal(['{0} exists. Name another file, or replace an earlier export with --force', file]);
-  const { link, steps } = await readCommands(context);
-  const trial = trialFor(context, link);
-  const commands = commandsOf(await withNeededPauses(steps, trial));
-  const parts = await trial((story) => shownParts(story, commands));
+  const { link, endTimes } = await readCommands(context);
+  const parts = await partsOf(link, endTimes, trialFor(context, link));
   if (!parts) throw refusal(whyDifferent(link));
   const text = scriptText(link, parts, userLanguage(context));
   const script = { text, name: 'script', limitMs: defaultLimitSeconds * 1000 };
@@ -59,6 +57,21 @@ export async function exportScript(context: CliContext, file: string, force: boo
       update,
     ]);
   printWrapped(context, ['Make a lab of it: {0}', suggested`kafka-lab lab new my-lab --from ${file}`]);
+}
+
+/** Undefined if no script gives the link's cluster. */
+async function partsOf(link: ClusterLink, endTimes: readonly number[], trial: Trial) {
+  const tried = new Set<string>();
+  for (const timeoutMs of consumerTimeoutsMs) {
+    const steps = scriptStepsOf(link, endTimes, timeoutMs);
+    const key = commandsOf(steps).join('\n');
+    if (tried.has(key)) break;
+    tried.add(key);
+    const commands = commandsOf(await withNeededPauses(steps, trial));
+    const parts = await trial((story) => shownParts(story, commands));
+    if (parts) return parts;
+  }
+  return undefined;
 }
 
 function trialFor(context: CliContext, link: ClusterLink): Trial {
@@ -82,18 +95,19 @@ interface ShownPart extends Part {
 }
 
 async function shownParts(story: Story, commands: readonly string[]): Promise<readonly ShownPart[]> {
-  const shownBy: string[][] = [];
-  const parts = await story.playInParts(commands, async (index, { summary }) => {
-    shownBy[index] = [];
-    for (const command of summary.shownBy) if (await story.showsOnly(command)) shownBy[index].push(command);
-  });
+  const shownBy: (readonly string[])[] = [];
+  const afterPart = async (index: number, { summary }: Part) => {
+    shownBy[index] = await story.looksAt(summary);
+  };
+  const parts = await story.playInParts(commands, { afterPart });
   return parts.map((part, index) => ({ ...part, shownBy: shownBy[index] ?? [] }));
 }
 
 function refusal(reason: Message): CliRefusal {
   return new CliRefusal([
-    'No script gives this cluster: {0}. Nothing was written. Save the cluster itself: kafka-lab export cluster.klab',
+    'No script gives this cluster: {0}. Nothing was written. Save the cluster itself: {1}',
     reason,
+    suggested`kafka-lab export cluster.klab`,
   ]);
 }
 
@@ -103,7 +117,7 @@ async function readCommands(context: CliContext) {
     // In bash, the script's `docker` would be the real one.
     if (link.plan.compose !== undefined) throw refusal(['it comes from a compose file']);
     if (link.running) throw refusal(['a consumer is still running']);
-    return { link, steps: scriptStepsOf(link, await stepEndTimes(context, link)) };
+    return { link, endTimes: await stepEndTimes(context, link) };
   } catch (error) {
     if (error instanceof NoLinkPossible) throw refusal(error.reason);
     throw error instanceof TooMuchWork ? refusal(error.limit) : error;

@@ -1,17 +1,17 @@
 import { stringify } from 'yaml';
-import { durationPhrase } from '../../../base/text/durations';
 import { translatorFor } from '../../../base/text/language';
-import type { Phrase } from '../../../base/text/phrase';
+import { type Phrase, phraseKey } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
 import { simpleCommandsOf } from '../../../base/text/typedWords';
+import { optionValue, type TypedCall } from '../../../base/typedCall';
+import { readKafkaCall } from '../../common/command/arguments/kafkaCall';
 import { consoleText } from '../../course/labs/format/consoleText';
 import { headingIn, titleOfId } from '../../course/labs/format/template';
-import { waitCommand } from '../../course/labs/lint/keyCommands';
 import type { LinkPlan } from '../../course/share/link';
+import { questionsOf } from './labQuestions';
 import type { LabStep } from './labSteps';
 import type { OutlineStep } from './scriptOutline';
 import { hasOwnControllerCount, initWords } from './shellLines';
-import type { Question } from './story/change';
 import { capitalized } from './story/summary';
 
 export interface LabOutline {
@@ -56,11 +56,13 @@ export function labBodyOf(id: string, plan: LinkPlan, { intro, steps }: LabOutli
   const translate = translatorFor(language);
   const heading = (name: string) => headingIn(language, name);
   const parts = [`# ${titleOfId(id)}`, intro.length > 0 ? proseOf(intro) : translate(clusterSentence(plan))];
-  const order = new ChoiceOrder();
+  const questions = questionsOf(steps);
   let number = 0;
   let isAfterStep = false;
+  const toldReasons = new Set<string>();
+  let hasExplainedTimeout = false;
   for (const step of steps) {
-    const { comment, commands, checks, summary, hasAuthorsText } = step;
+    const { comment, commands, checks, summary } = step;
     if (commands.length === 0) {
       // A comment without commands explains what came before it.
       if (number > 0 && !isAfterStep && comment.length > 0) parts.push(`### ${heading('After')}`);
@@ -68,31 +70,36 @@ export function labBodyOf(id: string, plan: LinkPlan, { intro, steps }: LabOutli
       parts.push(proseOf(comment));
       continue;
     }
-    const hasStory = !hasAuthorsText && summary.checks.length > 0;
-    const title = hasStory
-      ? escaped(capitalized(summary.cause, language))
-      : titleOf(hasAuthorsText ? comment : [], commands);
-    const isOnlyTitle = withoutNumber(comment.join(' ')).replace(/[.:]$/, '') === title;
-    parts.push(`## ${++number}. ${title}`, hasAuthorsText && !isOnlyTitle ? proseOf(comment) : '');
-    if (summary.question) {
-      const { situation } = summary.question;
-      const text = capitalized(questionText(step, summary.question), language);
-      const choices = order
-        .arranged(summary.question)
-        .map(({ text, isRight }) => `- [${isRight ? 'x' : ' '}] ${translate(text)}`);
-      parts.push(
-        `### ${heading('Question')}`,
-        escaped(situation ? `${translate(situation)}\n${text}` : text),
-        choices.join('\n'),
-      );
-      parts.push(translate(['Try it:']));
+    const { title, prose } = openingOf(step, language);
+    parts.push(`## ${++number}. ${title}`, prose);
+    const question = questions.get(step);
+    if (question) {
+      const [facts, text] = [question.facts, [question.text]].map((each) => sentencesIn(each, language));
+      const choices = question.choices.map(({ text, isRight }) => `- [${isRight ? 'x' : ' '}] ${translate(text)}`);
+      parts.push(`### ${heading('Question')}`, `${facts}\n${text}`, choices.join('\n'));
     }
+    if (!hasExplainedTimeout && commands.some(hasTimedConsumer)) {
+      hasExplainedTimeout = true;
+      parts.push(
+        translate([
+          'The consumer below has `--timeout-ms`, so it ends with a TimeoutException when no more records come.',
+        ]),
+      );
+    }
+    if (question) parts.push(translate(['Try it:']));
     const entries = commands.map((command) => ({ command, expectedOutput: '' }));
     parts.push(`\`\`\`console\n${consoleText(entries)}\`\`\``);
     if (checks.length > 0) parts.push(['```check', ...new Set(checks), '```'].join('\n'));
-    const effects = hasStory ? summary.effects.map((effect) => `${capitalized(effect, language)}.`) : [];
-    isAfterStep = effects.length > 0;
-    if (isAfterStep) parts.push(`### ${heading('After')}`, escaped(effects.join(' ')));
+    // A reason that the learner has read before returns only after a question.
+    const explanations = summary.explained
+      .map(({ effects = [], reasons = [] }) => [
+        ...effects.map((effect): Phrase => ['{0}.', effect]),
+        ...(question || reasons.some((reason) => !toldReasons.has(phraseKey(reason))) ? reasons : []),
+      ])
+      .filter((sentences) => sentences.length > 0);
+    for (const sentence of explanations.flat()) toldReasons.add(phraseKey(sentence));
+    isAfterStep = explanations.length > 0;
+    if (isAfterStep) parts.push(`### ${heading('After')}`, ...explanations.map((each) => sentencesIn(each, language)));
   }
   return `\n${parts.filter((part) => part !== '').join('\n\n')}\n`;
 }
@@ -103,41 +110,15 @@ function clusterSentence({ profile, brokers }: LinkPlan): Phrase {
   return brokers > 1 ? ['{0} {1}', kafka, ['It has {0} brokers.', brokers]] : kafka;
 }
 
-function waitPhrase(ms: number): Phrase {
-  const seconds = Math.round(ms / 1000);
-  if (seconds === 0 || seconds >= 600) return durationPhrase(ms);
-  return seconds % 60 === 0 ? ['{0} min', seconds / 60] : ['{0} s', seconds];
+function hasTimedConsumer(command: string): boolean {
+  const has = (call: TypedCall | undefined, option: string) => optionValue(call, option) !== undefined;
+  return simpleCommandsOf(command)
+    .map(readKafkaCall)
+    .some((call) => call?.tool === 'kafka-console-consumer' && has(call, 'timeout-ms') && !has(call, 'max-messages'));
 }
 
-/** An author's step may do more than its first cause tells, so its question refers to all of its commands. */
-function questionText({ summary, commands, hasAuthorsText }: LabStep, { text }: Question): Phrase {
-  if (hasAuthorsText) return ['You run the commands of this step. {0}', text];
-  const { cause, isWait, tookMs } = summary;
-  const duration = waitPhrase(tookMs);
-  if (isWait && tookMs > 0) return ['now {0}. {1}', ['the clock moves by {0}', duration], text];
-  // The answer after a crash depends on the wait.
-  const hasWait = commands.some((command) => waitCommand.test(command));
-  return ['now {0}. {1}', hasWait ? ['{0}, followed by a wait of {1}', cause, duration] : cause, text];
-}
-
-/** Keeps the right choices of a lab from having the same position, and otherwise keeps their natural order. */
-class ChoiceOrder {
-  private readonly uses: number[] = [];
-  private usesOfLast = 0;
-
-  arranged({ choices, rightIndex }: Question): readonly { readonly text: Phrase; readonly isRight: boolean }[] {
-    const last = choices.length - 1;
-    const usesOf = (index: number) => Math.max(this.uses[index] ?? 0, index === last ? this.usesOfLast : 0);
-    const position = [...choices.keys()].reduce(
-      (best, index) => (usesOf(index) < usesOf(best) ? index : best),
-      rightIndex,
-    );
-    this.uses[position] = (this.uses[position] ?? 0) + 1;
-    if (position === last) this.usesOfLast++;
-    const wrong = choices.toSpliced(rightIndex, 1).map((text) => ({ text, isRight: false }));
-    return wrong.toSpliced(position, 0, { text: choices[rightIndex]!, isRight: true });
-  }
-}
+const sentencesIn = (sentences: readonly Phrase[], language: string): string =>
+  escaped(sentences.map((sentence) => capitalized(sentence, language)).join('\n'));
 
 /** A name such as `_orders_` or a setting's value must stay text. */
 const escaped = (text: string): string => text.replace(/[*<`[]|(?<![\p{L}\d])_|_(?![\p{L}\d])/gu, '\\$&');
@@ -146,14 +127,25 @@ const withoutNumber = (text: string): string => text.replace(/^(?:step\s*)?\d+[.
 
 /** A line of a comment must not open a block of Markdown. */
 function proseOf(comment: readonly string[]): string {
-  return withoutNumber(comment.map((line) => line.replace(/^(?:```|~~~|<|>)/, '\\$&')).join('\n'));
+  return withoutNumber(comment.map((line) => line.replace(/^(?:```|~~~|<|>|#)/, '\\$&')).join('\n'));
 }
 
-/** The comment's first sentence, or else the name of the first tool. */
-function titleOf(comment: readonly string[], commands: readonly string[]): string {
-  const sentence = withoutNumber(comment.join(' ')).split(/[.:](?:\s|$)|(?<=[?!])\s/)[0]!;
-  if (sentence.length > maxTitleLength) return `${sentence.slice(0, maxTitleLength).replace(/\s+\S*$/, '')} ...`;
-  if (sentence !== '') return sentence;
+/** The title is the first sentence of the author's comment if that is short, or else what the commands do. */
+function openingOf(step: LabStep, language: string): { readonly title: string; readonly prose: string } {
+  const prose = step.hasAuthorsText ? proseOf(step.comment) : '';
+  const [start = '', sentence = '', mark] = /^(.*?)([.:?!](?:\s+|$)|$)/s.exec(prose) ?? [];
+  if (step.sharesComment || sentence === '' || sentence.length > maxTitleLength) {
+    const { checks, cause } = step.summary;
+    return { title: checks.length > 0 ? escaped(capitalized(cause, language)) : toolTitle(step.commands), prose };
+  }
+  const title = sentence.replaceAll('\n', ' ') + (/^[?!]/.exec(mark!)?.[0] ?? '');
+  // The words after a colon are no sentence of their own.
+  const isOpen = mark!.startsWith(':') && start !== prose;
+  return { title, prose: isOpen ? prose : proseOf(prose.slice(start.length).split('\n')) };
+}
+
+/** The name of the first tool. */
+function toolTitle(commands: readonly string[]): string {
   const calls = commands.flatMap(simpleCommandsOf);
   const [name = '', ...words] = calls.find(([first]) => /^(?:kafka|zookeeper)-/.test(first ?? '')) ?? calls[0]!;
   const verbs = name === 'kafka-lab' ? words.slice(0, 2).filter((word) => /^[a-z][a-z-]*$/.test(word)) : [];

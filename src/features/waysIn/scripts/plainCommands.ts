@@ -180,11 +180,22 @@ function commandOf(call: SeenCall): string {
   return input.length > 0 ? withInput(command, input) : command;
 }
 
+/** The parser leaves arithmetic, backquotes and here-documents as text, so there any mention counts. */
+function mayUse(line: CommandLine, name: string): boolean {
+  if (usedNames(line).includes(name)) return true;
+  return nodesIn(line.statements).some((node) => {
+    const isUnparsed = 'hereDocument' in node || ('type' in node && unparsedTypes.includes(node.type));
+    return isUnparsed && line.text.split(/\W+/).includes(name);
+  });
+}
+
+const unparsedTypes = ['Arithmetic', 'CountingFor', 'Backquoted'];
+
 /** A variable that only the replaced commands have used would puzzle the learner. */
 function withoutUnusedVariables(lines: readonly ScriptLine[]): readonly ScriptLine[] {
   const commands = lines.filter((line) => line.kind === 'command');
   const isUsed = (name: string, own: CommandLine) =>
-    name.startsWith('KAFKA_') || commands.some((line) => line !== own && line.text.includes(name));
+    name.startsWith('KAFKA_') || commands.some((line) => line !== own && mayUse(line, name));
   return lines.filter(
     (line) =>
       line.kind !== 'command' ||

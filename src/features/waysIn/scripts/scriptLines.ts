@@ -1,4 +1,8 @@
 import { withoutScriptEnding } from '../../../base/text/commandNames';
+import { scanShell } from '../../../base/text/typedWords';
+import { unlessThrown } from '../../../base/unlessFailed';
+import { basename } from '../../../host/paths';
+import { WrongSyntax } from '../../../host/shell/errors';
 import { readLine, readStatements } from '../../../host/shell/parser/commands';
 import { Scanner } from '../../../host/shell/parser/scanner';
 import {
@@ -33,7 +37,7 @@ export type ScriptLine =
   | { readonly kind: 'gap' };
 
 /** The text of the file that a `source` command reads. Undefined if it is unknown. */
-type ReadSourced = (command: string) => string | undefined;
+type ReadSourced = (command: Statement) => string | undefined;
 
 const gap: ScriptLine = { kind: 'gap' };
 
@@ -61,7 +65,7 @@ export function scriptLinesOf(script: string, readSourced: ReadSourced = () => u
       if (pipelines.length > 1) return [line];
       // A lab shows the error of a command that must fail.
       if (pipelines[0]!.isNegated && source.startsWith('!') && verb !== 'assert') return again(source.slice(1));
-      const sourced = name === 'source' || name === '.' ? readSourced(source) : undefined;
+      const sourced = name === 'source' || name === '.' ? readSourced(statement) : undefined;
       if (sourced === undefined) return [isNeedlessInLab(statement) ? gap : line];
       if (sourcedTexts.has(sourced)) return [gap];
       sourcedTexts.add(sourced);
@@ -96,6 +100,20 @@ function* piecesOf(text: string, isOfHelper: boolean): Iterable<ScriptLine> {
   }
 }
 
+/** The pieces of what was typed at a prompt. A comment behind a command comes first. Undefined for a wrong syntax. */
+export function typedPiecesOf(text: string): readonly ScriptLine[] | undefined {
+  if (text === '') return [gap];
+  const last = scanShell(text).at(-1);
+  const isBehindCommand = last?.kind === 'comment' && !text.includes('\n') && last.source !== text;
+  const ordered = isBehindCommand ? `${last.source}\n${text.slice(0, -last.source.length).trimEnd()}` : text;
+  return unlessThrown(WrongSyntax, () => [...piecesOf(ordered, false)]);
+}
+
+/** @throws WrongSyntax */
+export function statementsOf(text: string): Statements {
+  return [...piecesOf(text, false)].flatMap((line) => (line.kind === 'command' ? line.statements : []));
+}
+
 type SyntaxNode = Statement | Pipeline | CommandNode | WordPart | Assignment | Redirection;
 
 /** All nodes of a syntax tree, at any depth. */
@@ -119,6 +137,26 @@ export function wordsOfCommand(command: SyntaxNode | undefined): readonly (strin
   if (!command || !('type' in command) || command.type !== 'Simple') return [];
   const [name, ...others] = command.words.map(textOf);
   return command.words.length === 0 ? [] : [name && withoutScriptEnding(name), ...others];
+}
+
+/** Whether a word is the file's path, or ends with it, as `--file=plan.json` and `"$FOLDER/plan.json"` do. */
+export function namesFile(tree: unknown, path: string): boolean {
+  return textPartsIn(tree).some((text) => text.split(/[=/]/).at(-1) === basename(path));
+}
+
+/** The parts of words that the shell does not expand. */
+function textPartsIn(tree: unknown): readonly string[] {
+  return nodesIn(tree).flatMap((node) =>
+    'type' in node && (node.type === 'Literal' || node.type === 'Quoted') ? node.value : [],
+  );
+}
+
+/** The files to which these commands redirect their output. Of a path with a variable, it has only the end. */
+export function writtenFiles(tree: unknown): readonly string[] {
+  return nodesIn(tree).flatMap((node) => {
+    if (!('target' in node) || !node.operator.includes('>')) return [];
+    return textOf(node.target) ?? textPartsIn(node.target).slice(-1);
+  });
 }
 
 function wordsOf(pipeline: Pipeline | undefined): readonly (string | undefined)[] {
@@ -156,6 +194,8 @@ function isNeedlessInLab(statement: Statement): boolean {
   switch (name) {
     case 'set':
       return first !== '--';
+    case 'true':
+      return statement.pipelines[0]!.commands[0]!.redirections.length === 0;
     case 'exit':
       return first === undefined || first === '0';
     case 'trap':

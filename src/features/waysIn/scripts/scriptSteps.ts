@@ -15,8 +15,11 @@ export interface ScriptStep {
   readonly command: string | undefined;
 }
 
-/** A consumer that the user has ended waits this long for further records in a script. */
-const consumerTimeoutMs = 5000;
+/**
+ * In a script, a consumer that the user has ended waits for further records. That moves the clock, and may let it
+ * commit or a timer expire. So a shorter wait is tried if a longer one gives another cluster.
+ */
+export const consumerTimeoutsMs: readonly number[] = [5000, 1000, 100];
 
 /** A script has one clock from its beginning. */
 const changesClockMode = /^kafka-lab clock (?:live|manual|script)\b/;
@@ -25,14 +28,18 @@ const changesClockMode = /^kafka-lab clock (?:live|manual|script)\b/;
  * Puts the commands of a link one after the other, also those that ran at the same time.
  * @param endTimes the cluster time after each step of the link
  */
-export function scriptStepsOf(link: ClusterLink, endTimes: readonly number[]): readonly ScriptStep[] {
+export function scriptStepsOf(
+  link: ClusterLink,
+  endTimes: readonly number[],
+  consumerTimeoutMs: number,
+): readonly ScriptStep[] {
   const steps: ScriptStep[] = [];
   let pauseMs = 0;
   const pauseBefore = (at: number, startMs = 0) => Math.max(0, startMs - (endTimes[at - 1] ?? link.plan.startMs));
   for (const [at, { times }] of link.steps.entries()) {
     const typedMs = times?.[0]?.[1];
     pauseMs += pauseBefore(at, typedMs);
-    const command = commandAt(link.steps, at);
+    const command = commandAt(link.steps, at, consumerTimeoutMs);
     if (command === undefined) continue;
     steps.push({ pauseMs, startMs: typedMs === undefined ? 0 : typedMs - link.plan.startMs, command });
     pauseMs = 0;
@@ -42,7 +49,7 @@ export function scriptStepsOf(link: ClusterLink, endTimes: readonly number[]): r
 }
 
 /** Undefined if no command of the script begins at this step of the link. */
-function commandAt(steps: readonly LinkStep[], at: number): string | undefined {
+function commandAt(steps: readonly LinkStep[], at: number, consumerTimeoutMs: number): string | undefined {
   const commandOf = (index: number) => (steps[index] ? (steps[index].of ?? index) : undefined);
   const id = commandOf(at)!;
   // The polls of a consumer in another terminal do not cut a command into pieces.

@@ -1,7 +1,9 @@
 import { equalBytes, toBytes } from '../../../base/bytes';
+import { fixedCommand } from '../../../base/text/phrase';
 import { userText } from '../../../base/text/userText';
 import { currentHost } from '../../../host/host';
-import type { PromptShell, ScriptFile } from '../../../host/interfaces/shell';
+import type { PromptShell, ScriptFile, ShellTools } from '../../../host/interfaces/shell';
+import type { Prompt } from '../../../host/interfaces/terminal';
 import { exportAtPrompt } from '../../../host/process/commandState';
 import { ShellHistory } from '../../../storage/files/shellHistory';
 import { shortWords } from '../../common/activity/activity';
@@ -39,18 +41,67 @@ export async function runShell(context: CliContext, ownHelp: OwnHelp): Promise<v
     context,
     elsewhere
       ? ['This prompt stays in its folder until you leave it. {0}', elsewhere]
-      : ['Watch a lesson: kafka-lab tour    Take the course: kafka-lab learn'],
+      : ['Watch a lesson: {0}    Take the course: {1}', fixedCommand`kafka-lab tour`, fixedCommand`kafka-lab learn`],
   );
   return runPrompt(context, ownHelp, {});
 }
 
 /** The prompt of all activities. */
 export function runPrompt(context: CliContext, ownHelp: OwnHelp, guide: PromptGuide): Promise<void> {
+  announcePrompt(context);
+  const tools = shellTools(context);
+  return currentHost().shell.withPromptShell(tools, (bash) => promptLoop(ownHelp, context, bash, tools, guide));
+}
+
+function announcePrompt(context: CliContext): void {
   // For `LabOutput`. A variable also reaches the tools that run as processes of their own.
   if (canOfferShell()) exportAtPrompt({ KAFKA_LAB_PROMPT: '1' });
   if (context.chosenLanguage) exportAtPrompt({ KAFKA_LAB_PROMPT_LANG: context.chosenLanguage });
-  const tools = shellTools(context);
-  return currentHost().shell.withPromptShell(tools, (bash) => promptLoop(ownHelp, context, bash, tools, guide));
+}
+
+/** Runs the lines of a prompt in its shell, and keeps them. */
+export interface PromptRecorder extends Pick<PromptShell, 'run'> {
+  watch(tools: ShellTools): ShellTools;
+  /** It prepares the shell before `readLines`, and cleans up afterwards. */
+  during(shell: PromptShell, readLines: () => Promise<void>): Promise<void>;
+}
+
+/**
+ * The prompt with the built-in shell, whose tools run in this process. So the recorder sees what is typed into them.
+ * @param piped replaces the terminal
+ */
+export function runRecordedPrompt(
+  context: CliContext,
+  ownHelp: OwnHelp,
+  recorder: PromptRecorder,
+  piped: Prompt | undefined,
+): Promise<void> {
+  announcePrompt(context);
+  const { shell } = currentHost();
+  return (shell.withBuiltInPrompt ?? shell.withPromptShell)(recorder.watch(shellTools(context)), (builtIn) =>
+    recorder.during(builtIn, async () => {
+      const prompt = piped ?? terminalPrompt(ownHelp, context);
+      let exitCode = 0;
+      for (;;) {
+        const typed = await readCommand(context, prompt);
+        if (typed === undefined) return;
+        const command = await withLongCommands(context, typed);
+        endAtExit(command);
+        const line = withOwnHelp(context, command);
+        exitCode = await (line === command ? recorder : builtIn).run(line, exitCode);
+      }
+    }),
+  );
+}
+
+function terminalPrompt(ownHelp: OwnHelp, context: CliContext): Prompt {
+  return currentHost().terminal.openPrompt(new ShellHistory(context.home, mayHaveSecret), completer(ownHelp, context));
+}
+
+/** @throws CliExit if the line ends the prompt */
+function endAtExit(line: string): void {
+  const [exitCommand, givenCode = '0'] = /^(?:exit|logout)(?![\w=-])\s*(\d+)?/.exec(line) ?? [];
+  if (exitCommand) throw new CliExit(Number(givenCode) % 256);
 }
 
 /** `kafka-lab shell FILE` */
@@ -65,10 +116,7 @@ async function promptLoop(
   tools: PromptTools,
   guide: PromptGuide,
 ): Promise<void> {
-  const prompt = currentHost().terminal.openPrompt(
-    new ShellHistory(context.home, mayHaveSecret),
-    completer(ownHelp, context),
-  );
+  const prompt = terminalPrompt(ownHelp, context);
   const coach = new LabCoach();
   const moves = new FolderMoves();
   let exitCode = 0;
@@ -80,8 +128,7 @@ async function promptLoop(
     firstLine = undefined;
     if (typed === undefined) return; // End of input (Ctrl-D).
     const line = withOwnHelp(context, await withLongCommands(context, guide.lineFor?.(typed) ?? typed));
-    const [exitCommand, givenCode = '0'] = /^(?:exit|logout)(?![\w=-])\s*(\d+)?/.exec(line) ?? [];
-    if (exitCommand) throw new CliExit(Number(givenCode) % 256);
+    endAtExit(line);
     if (line === '') continue;
     coach.beforeLine(context);
     const call = toolCall(line);
@@ -130,7 +177,11 @@ function hintAtServe(context: CliContext, commands: string): void {
   const ownCommands = commands.replace(/(?:^|\s)#.*|\bdocker\b.*/gm, '');
   const client = /\b(?:nc(?= .*-\w*z)|(?:kcat|kafkacat)(?= -))|\/dev\/tcp\b/.exec(ownCommands)?.[0];
   if (client === undefined || ownCommands.includes('kafka-lab serve') || !currentHost().isInstalled) return;
-  const hint = localized(context, ['{0} reaches the cluster only while this runs: kafka-lab serve &', client]);
+  const hint = localized(context, [
+    '{0} reaches the cluster only while this runs: {1} &',
+    client,
+    fixedCommand`kafka-lab serve`,
+  ]);
   printHintLine(context.streams, hint);
   context.streams.output.flush();
 }

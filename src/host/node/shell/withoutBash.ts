@@ -4,6 +4,7 @@ import type { Environment, Invocation } from '../../interfaces/processes';
 import type { Shell } from '../../interfaces/shell';
 import { portableShell } from '../../portableShell';
 import { changedInvocation, currentCommand, runWithInvocation } from '../../process/commandState';
+import { signalExitCodes } from '../../process/exitCodes';
 import { shellPath } from '../../shell/shellPaths';
 import type { Sleep } from '../../shell/tasks';
 import { withTypedPaths } from '../../shell/typedPaths';
@@ -27,6 +28,13 @@ const portable = portableShell({
 export const unixShell: Shell = {
   ...portable,
   withPromptShell: (tools, action) => survivingInterrupts(() => portable.withPromptShell(tools, action)),
+};
+
+/** The prompt does not sleep, so it would not notice SIGHUP and SIGTERM. The other listeners clean up first. */
+export const withBuiltInPrompt: Shell['withPromptShell'] = (tools, action) => {
+  const end = (signal: 'SIGHUP' | 'SIGTERM') => setImmediate(() => process.exit(signalExitCodes[signal]));
+  process.on('SIGHUP', end).on('SIGTERM', end);
+  return unixShell.withPromptShell(tools, action).finally(() => process.off('SIGHUP', end).off('SIGTERM', end));
 };
 
 /** The number of scripts and prompts that run. Their tools run in this process. */

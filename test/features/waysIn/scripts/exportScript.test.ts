@@ -46,6 +46,7 @@ kafka-topics --bootstrap-server localhost:9092 --describe --topic pay
 kafka-lab assert 'topic pay partitions 1' 'pay-0 replicas 1,2,3'
 
 # Broker 1 stops, and broker 2 leads pay-0.
+# Broker 4 becomes the active controller.
 kafka-lab broker stop 1
 kafka-topics ${server} --describe --topic pay
 kafka-lab assert 'broker 1 stopped' 'pay-0 leader 2' 'pay-0 isr 2,3' 'brokers running 2,3,4'
@@ -53,7 +54,7 @@ kafka-lab assert 'broker 1 stopped' 'pay-0 leader 2' 'pay-0 isr 2,3' 'brokers ru
 # A producer writes to pay with acks=1, and 2 records are committed.
 printf '%s\n' 'it'\''s $paid' '${'`b`'}' | kafka-console-producer ${server} --topic pay
 kafka-run-class kafka.tools.GetOffsetShell --broker-list localhost:9093 --topic pay
-kafka-lab assert 'records pay written 2'
+kafka-lab assert 'records pay written 2' 'records pay acks-1 2'
 
 # The log start offset of pay is moved, and 1 record of pay is deleted.
 kafka-delete-records ${server} --offset-json-file <(printf %s '${project.read('offsets.json')}')
@@ -148,6 +149,23 @@ test('a consumer that the user has ended gets a timeout', async () => {
   await project.ok('kafka-lab init --clock manual', createPay, 'kafka-lab produce pay a b');
   expect(await project.run(consumer)).toMatchObject({ stdout: 'a\nb\n', exitCode: 130 });
   expect(commandsIn(await exported(project)).at(-1)).toBe(`${consumer} --timeout-ms 5000`);
+});
+
+test('it gets a shorter timeout if its commits would give another cluster', async () => {
+  const project = new Project();
+  const consumer = `kafka-console-consumer ${server} --topic pay --from-beginning`;
+  await project.ok('kafka-lab init --profile 2.8-zk --clock manual', createPay, 'kafka-lab produce pay a b');
+  expect(await project.run(consumer)).toMatchObject({ exitCode: 130 });
+  await project.ok('kafka-lab broker stop 3 2 1', 'kafka-lab broker start 1 2 3');
+  expect(await project.run(consumer)).toMatchObject({ exitCode: 130 });
+  expect(await exported(project)).toContain(`${consumer} --timeout-ms 1000`);
+});
+
+test("a line break in a setting's value stays in its comment", async () => {
+  const project = new Project();
+  const alter = `kafka-configs ${server} --alter --entity-type brokers --entity-name 1 --add-config`;
+  await project.ok('kafka-lab init --clock manual', `${alter} 'ssl.provider=a\ntouch b'`);
+  expect(commentsIn(await exported(project))).toEqual(['Broker 1 gets the setting ssl.provider=a touch b.']);
 });
 
 test('a cluster that no script gives is refused, and nothing is written', async () => {

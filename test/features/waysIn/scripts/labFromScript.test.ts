@@ -30,92 +30,135 @@ kafka-lab assert 'pay-0 leader 2' \\
 kafka-lab produce pay a
 exit 0
 `;
-  expect((await labFrom(script)).replaceAll('```', '~~~')).toBe(`---
-id: my-lab
-title: My lab
-minutes: 4
-profiles: [3.9-zk]
-brokers: 4
-seed: 7
-config:
-  min.insync.replicas: "2"
-harmless: true
----
+  expect((await labFrom(script)).replaceAll('```', '~~~').replace(/\tTopicId.*/g, '')).toMatchInlineSnapshot(`
+    "---
+    id: my-lab
+    title: My lab
+    minutes: 7
+    profiles: [3.9-zk]
+    brokers: 4
+    seed: 7
+    config:
+      min.insync.replicas: "2"
+    harmless: true
+    ---
 
-# My lab
+    # My lab
 
-A leader crashes.
+    A leader crashes.
 
-## 1. Create a topic
+    ## 1. Create a topic
 
-~~~console
-$ ${createPay}
-Created topic pay.
-~~~
+    ~~~console
+    $ kafka-topics --bootstrap-server localhost:9093 --create --topic pay --replica-assignment 1:2:3
+    Created topic pay.
+    $ kafka-topics --bootstrap-server localhost:9092 --describe --topic pay
+    Topic: pay
+    	Topic: pay	Partition: 0	Leader: 1	Replicas: 1,2,3	Isr: 1,2,3	Elr: N/A	LastKnownElr: N/A
+    ~~~
 
-~~~check
-topic pay exists
-~~~
+    ~~~check
+    topic pay exists
+    ~~~
 
-## 2. Kill the leader
+    ## 2. Kill the leader
 
-Kill the leader. Kafka needs
-seconds to notice that.
+    Kafka needs
+    seconds to notice that.
 
-### Question
+    ### Question
 
-pay-0 has the replicas 1,2,3. Broker 1 leads, and the ISR is 1,2,3.
-You run the commands of this step. Which broker leads pay-0 then?
+    The partition pay-0 has the replicas 1,2,3.
+    Broker 1 leads, and the ISR is 1,2,3.
+    The setting zookeeper.session.timeout.ms is 18000.
+    Now broker 1 crashes, and you wait 30 seconds. Which broker leads pay-0 then?
 
-- [ ] broker 1
-- [x] broker 2
-- [ ] broker 3
-- [ ] none yet
+    - [ ] broker 1
+    - [x] broker 2
+    - [ ] broker 3
+    - [ ] none yet
 
-Try it:
+    Try it:
 
-~~~console
-$ for id in 1; do
->   kafka-lab broker kill $id
-> done
-$ sleep 30
-~~~
+    ~~~console
+    $ for id in 1; do
+    >   kafka-lab broker kill $id
+    > done
+    $ sleep 30
+    $ kafka-topics --bootstrap-server localhost:9093 --describe --topic pay
+    Topic: pay
+    	Topic: pay	Partition: 0	Leader: 2	Replicas: 1,2,3	Isr: 2,3	Elr: N/A	LastKnownElr: N/A
+    ~~~
 
-~~~check
-pay-0 leader 2
-no record lost
-~~~
+    ~~~check
+    pay-0 leader 2
+    no record lost
+    ~~~
 
-### After
+    ### After
 
-Broker 2 has taken over.
+    Broker 2 leads pay-0.
+    Broker 2 was the first of the replicas 1,2,3 that was online and in the ISR.
+    No heartbeat had come from broker 1 for 18 s (zookeeper.session.timeout.ms).
 
-## 3. A producer writes to pay with acks=all
+    Broker 4 becomes the active controller.
+    The first broker that creates the znode /controller becomes the controller.
+    In Kafka, chance decides which of 2, 3, 4 wins.
 
-### Question
+    Broker 2 has taken over.
 
-The ISR of pay-0 is 2,3, and min ISR is 2.
-Now a producer writes to pay with acks=all. What happens to the write?
+    ## 3. A producer writes to pay with acks=all
 
-- [x] It is written and then committed.
-- [ ] It is written, but not committed.
-- [ ] It fails, and nothing is written.
+    ### Question
 
-Try it:
+    The ISR of pay-0 is 2,3, and min ISR is 2.
+    Broker 1 is down.
+    Now a producer writes to pay with acks=all. What happens to the write?
 
-~~~console
-$ kafka-lab produce pay a
-Wrote 1 record to pay
-~~~
+    - [x] It is written and then committed.
+    - [ ] It is written, but not committed.
+    - [ ] It fails, and nothing is written.
 
-~~~check
-records pay written 1
-~~~
+    Try it:
 
-### After
+    ~~~console
+    $ kafka-lab produce pay a
+    Wrote 1 record to pay
+    $ kafka-get-offsets --bootstrap-server localhost:9093 --topic pay
+    pay:0:1
+    ~~~
 
-1 record is committed.
-`);
+    ~~~check
+    records pay written 1
+    records pay acks-all 1
+    ~~~
+
+    ### After
+
+    1 record is committed.
+    A record is committed as soon as every replica in the ISR has it.
+    "
+  `);
+});
+
+test("the lab has no password of a tool's file, and says so", async () => {
+  const project = new Project({
+    'a.sh': `FILE=admin.txt\n${createPay} --command-config "$FILE"`,
+    'admin.txt': '# canary\nclient.id=admin\nssl.keystore.password=canary\n',
+  });
+  expect(await project.ok('kafka-lab lab new my-lab --from a.sh')).toContain('"hidden" in place of');
+  expect(project.read('my-lab.md')).toContain('client.id=admin ssl.keystore.password=hidden > admin.txt');
+  expect(project.read('my-lab.md')).not.toContain('canary');
+});
+
+test('a name in a text is no use of a file or a variable', async () => {
+  const script = `kt() { kafka-topics ${server} "$@"; }
+TOPIC=pay
+echo "TOPIC goes > lines.txt soon"
+kt --create --topic $TOPIC
+kafka-console-producer ${server} --topic pay < lines.txt`;
+  const commands = (await labFrom(script, { 'in/lines.txt': 'a\n' })).match(/^\$ (?!kafka).*/gm);
+  expect(commands).toEqual(['$ echo "TOPIC goes > lines.txt soon"', '$ echo a > lines.txt']);
 });
 
 test('a check that passes from the beginning stays a command', async () => {
@@ -181,7 +224,7 @@ kafka-lab broker kill 1
 orders --describe; sleep 60; orders --describe`;
   const lab = await labFrom(script);
   expect(lab.match(/^## .*/gm)).toEqual(['## 1. The topic orders is created', '## 2. Broker 1 crashes']);
-  expect(lab).toContain('Now broker 1 crashes, followed by a wait of 1 min. Which broker leads orders-0 then?');
+  expect(lab).toContain('Now broker 1 crashes, and you wait 1 minute. Which broker leads orders-0 then?');
 });
 
 test('lines that a lab does not need are found by their syntax, and not in a text', async () => {
@@ -212,8 +255,12 @@ test.each([
   const project = new Project();
   await project.ok('kafka-lab init --clock manual', createPay, 'kafka-lab broker stop 1');
   await project.ok(`kafka-lab --lang ${language} export --script a.sh`);
-  await project.ok(`kafka-lab --lang ${language} lab new my-lab --from a.sh`);
-  expect(project.read(english)).toMatch(/## 2\. Broker 1 stops\n.*\[x\] broker 2.*After\n\nBroker 2 leads pay-0\.\n$/s);
+  await project.ok(
+    `kafka-lab --lang ${language} lab new my-lab --from a.sh --translate ${language === 'en' ? 'ko' : 'en'}`,
+  );
+  expect(project.read(english)).toMatch(
+    /## 2\. Broker 1 stops\n.*\[x\] broker 2.*After\n\nBroker 2 leads pay-0\.\n.*first of the replicas/s,
+  );
   expect(project.read(korean)).toMatch(/## 2\. 브로커 1 정상 종료\n.*리더는 어느 브로커일까요\?.*\[x\] 브로커 2/s);
   await project.ok(`kafka-lab lab lint ${english} ${korean} --yes --strict`);
   expect(await project.ok('kafka-lab lab start ./my-lab.md --lang en')).toContain('The topic pay is created');
@@ -222,7 +269,7 @@ test.each([
 
 test('an existing translation is not replaced', async () => {
   const project = new Project({ 'a.sh': createPay, 'my-lab.ko.md': 'mine' });
-  const answer = await project.run('kafka-lab lab new my-lab --from a.sh');
+  const answer = await project.run('kafka-lab lab new my-lab --from a.sh --translate ko');
   expect(answer).toMatchObject({ stderr: expect.stringContaining('my-lab.ko.md already'), exitCode: 1 });
   expect(project.files()).not.toContain('my-lab.md');
 });

@@ -18,7 +18,7 @@ test('commands from three terminals come one after the other', () => {
     { of: 0, signal: 130 },
   ];
   const link = { steps, plan: { startMs: 0 }, endMs: 9000 } as unknown as ClusterLink;
-  expect(scriptStepsOf(link, [0, 0, 0, 0, 0, 8000, 8000, 8000])).toMatchObject([
+  expect(scriptStepsOf(link, [0, 0, 0, 0, 0, 8000, 8000, 8000], 5000)).toMatchObject([
     { pauseMs: 0, command: `${consumer} --timeout-ms 5000` },
     { pauseMs: 0, command: `printf '%s\\n' a b | ${producer}` },
     { pauseMs: 7000, startMs: 7000, command: 'kafka-lab broker stop 1' },

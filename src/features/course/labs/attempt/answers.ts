@@ -21,21 +21,39 @@ function withDigits(text: string): string {
   });
 }
 
+/** A number may have an extra word: "broker 2", "3 records", or the Korean "브로커 2", "2번" (number 2) and "1개". */
+function numberIn(text: string): string | undefined {
+  return /^(?:broker|\ube0c\ub85c\ucee4)?\s*(\d+)\s*(?:\ubc88|\uac1c|records?|\.)?$/i.exec(text.trim())?.[1];
+}
+
+/** The answer that selects a choice by its index, whatever numbers the choices have. */
+export const positionAnswer = (index: number): string => `${index + 1}.`;
+
 /**
  * Reads an answer to a question: the number or text of a choice, or a value.
  * @returns the text of the selected choice, or the value
- * @throws LabError if no question is open, or if the text cannot be an answer
+ * @throws LabError if no question is open, or if the text cannot be an answer or may mean two choices
  */
 export function parseAnswer(question: Question | undefined, text: string): string {
   if (!question) throw new LabError(['There is no question to answer now']);
   const { choices } = question;
-  // Accept a number with an extra word: "broker 2", "3 records", or the Korean "브로커 2" (broker 2), "2번"
-  // (number 2) and "1개" (1 item).
-  const number = /^(?:broker|\ube0c\ub85c\ucee4)?\s*(\d+)\s*(?:\ubc88|\uac1c|records?|\.)?$/i.exec(text.trim())?.[1];
-  // If the question has choices, "2", "2." and "2번" select the second one. "broker 2" must match a choice's text.
-  const input =
-    number !== undefined && (choices.length === 0 || /^\d+(?:\ubc88|\.)$/.test(text.trim())) ? number : text.trim();
-  const choice = choices[Number(input) - 1] ?? choices.find((each) => each.text === input);
+  const number = numberIn(text);
+  // If the question has choices, "2." and "2번" select the second one. "broker 2" must match a choice's text.
+  const isPosition = /^\d+(?:\ubc88|\.)$/.test(text.trim());
+  const input = number !== undefined && (choices.length === 0 || isPosition) ? number : text.trim();
+  const withNumber =
+    isPosition || !/^\d+$/.test(input) ? -1 : choices.findIndex((each) => numberIn(each.text) === input);
+  const atPosition = choices[Number(input) - 1];
+  if (atPosition && withNumber >= 0 && choices[withNumber] !== atPosition)
+    throw new LabError([
+      '{0} is the position of one choice, and the number in another. Answer {1} for "{2}", or {3} for "{4}"',
+      input,
+      positionAnswer(withNumber),
+      choices[withNumber]!.text,
+      positionAnswer(Number(input) - 1),
+      atPosition.text,
+    ]);
+  const choice = atPosition ?? choices[withNumber] ?? choices.find((each) => each.text === input);
   if (choices.length > 0 && !choice) throw new LabError(['Answer with a number from 1 to {0}', choices.length]);
   const formatError = question.query && answerFormatError(question.query, input);
   if (!formatError) return choice?.text ?? input;

@@ -4,7 +4,7 @@ import { currentHost } from '../../../../host/host';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { localized } from '../../../common/command/language';
 import { menuKeys, runPrompt } from '../../../common/command/printing/ask';
-import { parseAnswer } from '../attempt/answers';
+import { parseAnswer, positionAnswer } from '../attempt/answers';
 import type { Question } from '../format/lab';
 import { LabError } from '../running/preparation';
 
@@ -18,7 +18,7 @@ export async function askQuestion(
   // The menu begins at this entry, so that Enter alone gives no answer. It is last, so that key 1 selects choice 1.
   const later = { value: '', name: translate(['Answer later']) };
   const entries = choices.map(({ text }, index) => ({
-    value: String(index + 1),
+    value: positionAnswer(index),
     name: escapeControls(withoutBackticks(text)),
     short: '', // The verdict repeats the choice.
   }));

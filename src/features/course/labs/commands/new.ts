@@ -12,35 +12,46 @@ import { translationOf } from '../format/translation';
 
 export interface LabTexts {
   readonly text: string;
-  /** By the code of their language. */
-  readonly translations?: ReadonlyMap<string, string>;
+  readonly translation?: { readonly language: string; readonly text: string };
 }
 
 /**
  * `kafka-lab lab new`: writes a lab into the working directory.
+ * @param language that of its translation, if it gets one
  * @param makeTexts the default gives a template
  * @throws CliRefusal if the name is invalid or a file exists already, and ClusterFileError
  */
 export async function createLab(
   context: CliContext,
   name: string,
+  language?: string,
   makeTexts = async (): Promise<LabTexts> => ({ text: templateOf(name, userLanguage(context)) }),
 ): Promise<void> {
-  if (!isLabId(name))
-    throw new CliRefusal(['{0} cannot be the name of a lab: use lowercase letters, digits and -', name]);
-  const file = `${name}.md`;
-  requireFreeName(file);
-  const { text, translations = [] } = await makeTexts();
-  const translated = [...translations].map(([language, each]) => [translationOf(file, language), each] as const);
-  for (const [path] of translated) requireFreeName(path);
-  for (const [path, each] of [[file, text], ...translated] as const) writeUserFile(context, path, each, 'kafka-lab');
+  requireFreeLabName(name, language);
+  const [file = '', translation] = writeLab(context, name, await makeTexts());
   printWrapped(context, [
     'Wrote {0}. Change it, then check it: {1}',
     file,
     suggested`kafka-lab lab lint ${file} --yes`,
   ]);
-  for (const [path] of translated)
-    printWrapped(context, ['Wrote its translation {0}. Give it the same changes, or delete it.', path]);
+  if (translation) printWrapped(context, ['Wrote its translation {0}. Give it the same changes.', translation]);
+}
+
+/** Call it before the work on a lab begins. @throws CliRefusal */
+export function requireFreeLabName(name: string, language: string | undefined): void {
+  if (!isLabId(name))
+    throw new CliRefusal(['{0} cannot be the name of a lab: use lowercase letters, digits and -', name]);
+  requireFreeName(`${name}.md`);
+  if (language !== undefined) requireFreeName(translationOf(`${name}.md`, language));
+}
+
+/** Returns the lab's file, and that of its translation. @throws CliRefusal, ClusterFileError */
+export function writeLab(context: CliContext, name: string, { text, translation }: LabTexts): readonly string[] {
+  requireFreeLabName(name, translation?.language);
+  const files = new Map([[`${name}.md`, text]]);
+  if (translation) files.set(translationOf(`${name}.md`, translation.language), translation.text);
+  for (const [path, each] of files) writeUserFile(context, path, each, 'kafka-lab');
+  return [...files.keys()];
 }
 
 function requireFreeName(file: string): void {

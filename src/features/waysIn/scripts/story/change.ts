@@ -1,6 +1,7 @@
 import type { Phrase } from '../../../../base/text/phrase';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { Moment } from './moment';
+import type { Question } from './question';
 
 /** Two moments of a story. `view` shows the later one. */
 export interface Span {
@@ -11,30 +12,22 @@ export interface Span {
   readonly server: string;
 }
 
-/** A question that a learner answers before the commands. */
-export interface Question {
-  /** What the learner must know about the earlier moment. */
-  readonly situation: Phrase | undefined;
-  /** It follows the commands' cause, and asks what is true "then". */
-  readonly text: Phrase;
-  /** In their natural order. */
-  readonly choices: readonly Phrase[];
-  readonly rightIndex: number;
-}
-
 /** What has changed in one respect, such as the nodes or the records of a topic. Its phrases are clauses. */
 export interface Change {
   /** What the commands have done, such as "broker 1 stops". It gives away no answer. */
   readonly cause?: Phrase | undefined;
   /** What has followed, such as "broker 2 leads orders-0". */
   readonly effects?: readonly Phrase[];
+  /** Why that has followed. These are whole sentences. */
+  readonly reasons?: readonly Phrase[];
   /** Replaces the first effect directly after the cause, which has named its broker already. */
   readonly shortEffect?: Phrase | undefined;
   /** They pass at the later moment, and at least one fails at the earlier one. */
   readonly checks: readonly string[];
   /** The commands that show the effects. */
   readonly shownBy?: readonly string[];
-  readonly question?: Question | undefined;
+  /** The best one comes first. */
+  readonly questions?: readonly Question[];
   /** It is a failure that Kafka may notice only later, or what follows from that at once. */
   readonly mayBeNoticedLater?: boolean;
   /** Set for a write. Neighbouring writes with the same text have had the same fate in the same topic. */
@@ -46,14 +39,3 @@ export const maxNamed = 3;
 
 /** Brokers in any order, as a check and a sentence name them. */
 export const idsText = (ids: readonly number[]): string => ids.toSorted((one, other) => one - other).join() || 'none';
-
-/** A question for a number. The wrong choices are the earlier number and the neighbours of the right one. */
-export function numberQuestion(
-  question: Pick<Question, 'situation' | 'text'>,
-  { right, earlier, highest = Number.POSITIVE_INFINITY }: { right: number; earlier: number; highest?: number },
-): Question {
-  const candidates = [right, earlier, right + 1, right - 1, right + 2, right - 2];
-  const numbers = [...new Set(candidates.filter((each) => each >= 0 && each <= highest))].slice(0, 3);
-  numbers.sort((one, other) => one - other);
-  return { ...question, choices: numbers.map(String), rightIndex: numbers.indexOf(right) };
-}

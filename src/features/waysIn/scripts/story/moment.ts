@@ -6,7 +6,7 @@ import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../sim/model/topicNames';
 import { zooKeeperProcess } from '../../../../sim/model/zooKeeperState';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
-import { faultNames } from '../../../common/checks/clusterAspects';
+import { faultName, faultNames } from '../../../common/checks/clusterAspects';
 import { groupOverviews } from '../../../common/findings/groups';
 import { type ClusterState, clusterStateOf } from '../../../views/changes/states';
 
@@ -31,9 +31,24 @@ interface Facts {
   readonly offsets: ReadonlyMap<string, Readonly<Record<string, number>>>;
 }
 
+/** What only a question states. */
+interface Details {
+  /** By the names in `faults`. */
+  readonly faultsSinceMs: ReadonlyMap<string, number>;
+  /** By the partition's name. A large cluster has only its first partitions here. */
+  readonly partitions: ReadonlyMap<string, PartitionDetails>;
+}
+
+interface PartitionDetails {
+  readonly elr: readonly number[];
+  /** By the broker's id. */
+  readonly logEnds: ReadonlyMap<number, number>;
+}
+
 /** A cluster between two commands: what the change report remembers, and what else a check can read. */
 export interface Moment extends Facts {
   readonly state: ClusterState;
+  readonly details: Details;
 }
 
 /** The name that a console consumer without `--group` makes up. It differs for each learner. */
@@ -57,7 +72,7 @@ export function momentOf(session: ClusterSession, before?: Moment): Moment {
   });
 }
 
-function factsOf(view: StoredCluster): Facts {
+function factsOf(view: StoredCluster): Omit<Moment, 'state'> {
   const topics = view.topics().filter(({ name, deleting }) => !isInternalTopic(name) && !deleting);
   const brokerIds = view
     .nodes()
@@ -76,7 +91,25 @@ function factsOf(view: StoredCluster): Facts {
     records: new Map(topics.map((topic) => [topic.name, recordCountsOf(view, topic)])),
     brokerSettings: new Map([...brokerIds, ''].map((id) => [id, Object.fromEntries(view.configs('broker', id))])),
     offsets: new Map(offsets),
+    details: detailsOf(view, topics),
   };
+}
+
+const maxDetailedPartitions = 200;
+
+function detailsOf(view: StoredCluster, topics: readonly Topic[]): Details {
+  const partitions = new Map<string, PartitionDetails>();
+  for (const topic of topics) {
+    const count = Math.min(view.partitionCount(topic), maxDetailedPartitions - partitions.size);
+    for (let index = 0; index < count; index++) {
+      const partition = view.partition(topic, index);
+      if (!partition) continue;
+      const logs = view.replicaLogs(partition);
+      const logEnds = new Map(partition.replicas.map((id) => [id, logs.get(id)?.endOffset ?? 0]));
+      partitions.set(`${topic.name}-${index}`, { elr: partition.elr, logEnds });
+    }
+  }
+  return { faultsSinceMs: new Map(view.faults().map((fault) => [faultName(fault), fault.sinceMs])), partitions };
 }
 
 export const noRecords: RecordCounts = {
@@ -100,7 +133,7 @@ function recordCountsOf(view: StoredCluster, topic: Topic): RecordCounts {
 }
 
 /** A text that is equal for two moments if a story would not tell them apart. It has no times. */
-export function outlineOfMoment({ state, ...facts }: Moment): string {
+export function outlineOfMoment({ state, details: _, ...facts }: Moment): string {
   const processes = state.nodes.map((node) => [node.id, node.process, isConsideredAlive(node)]);
   const partitions = state.topics.filter(({ name }) => !isInternalTopic(name)).map(({ states }) => states);
   return JSON.stringify([processes, state.controllerId, partitions, facts], (_, value: unknown) =>

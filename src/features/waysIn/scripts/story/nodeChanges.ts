@@ -3,9 +3,11 @@ import type { Sentence } from '../../../../base/text/korean/sentences';
 import { nodePhrase, type Phrase } from '../../../../base/text/phrase';
 import type { ClusterNode } from '../../../../sim/model/cluster';
 import { isBroker, isConsideredAlive } from '../../../../sim/model/liveness';
+import { reasonSentences } from '../../../../sim/story/reasonText';
 import { type EventName, eventAspect } from '../../../common/checks/eventAspects';
-import { nodesPhrase } from '../../../views/changes/nodes';
+import { controllerReasonsSince } from '../../../common/findings/changeReasons';
 import { type Change, maxNamed, type Span } from './change';
+import { nodesInWords } from './wording';
 
 /** What a command can do to a process. Each has a clause for one node, and one for several. */
 const processClauses = {
@@ -32,12 +34,18 @@ function processChangeOf(before: ClusterNode | undefined, after: ClusterNode | u
 export function processChanges(span: Span): readonly Change[] {
   const { before, after } = span;
   const [earlier, later] = [before, after].map(({ state }) => new Map(state.nodes.map((node) => [node.id, node])));
-  const nodes = [...new Map([...earlier!, ...later!]).values()];
+  // The order of the starts can decide an election.
+  const order: number[] = [];
+  for (const { record } of span.view.past.records({ firstOffset: before.state.nextOffset, type: 'NodeProcessRecord' }))
+    if (record.type === 'NodeProcessRecord') order.push(record.id);
+  const nodes = [...new Map([...earlier!, ...later!]).values()].sort(
+    (one, other) => order.indexOf(one.id) - order.indexOf(other.id),
+  );
   const changes: Change[] = [];
   for (const [kind, group] of groupBy(nodes, ({ id }) => processChangeOf(earlier!.get(id), later!.get(id)))) {
     if (kind === undefined) continue;
     changes.push({
-      cause: [processClauses[kind][group.length === 1 ? 0 : 1], nodesPhrase(group)],
+      cause: [processClauses[kind][group.length === 1 ? 0 : 1], nodesInWords(group)],
       checks: group.slice(-maxNamed).map((node) => processCheck(span, node, kind)),
       mayBeNoticedLater: kind === 'killed' || kind === 'paused',
     });
@@ -78,9 +86,9 @@ function processCheck(span: Span, node: ClusterNode, kind: ProcessChange): strin
 }
 
 /** The check that an event has happened as often as in the story. */
-function eventCheck({ view }: Span, name: EventName, nodeId: number): string {
-  const count = Number(eventAspect.read(view, { name, subjectName: String(nodeId) }, ''));
-  return `happened ${name} of ${nodeId}${count > 1 ? ` at least ${count}` : ''}`;
+export function eventCheck({ view }: Span, name: EventName, subject: number | string): string {
+  const count = Number(eventAspect.read(view, { name, subjectName: String(subject) }, ''));
+  return `happened ${name} of ${subject}${count > 1 ? ` at least ${count}` : ''}`;
 }
 
 /** The faults that have begun or ended, and the disks that were lost. */
@@ -131,7 +139,8 @@ export function sessionChanges({ before, after }: Span): readonly Change[] {
   ];
 }
 
-export function controllerChanges({ view, before, after }: Span): readonly Change[] {
+/** @param isChecked false if other checks tell the step. Chance may give a learner another controller */
+export function controllerChanges({ view, before, after }: Span, isChecked: boolean): readonly Change[] {
   const { controllerId } = after.state;
   if (controllerId === before.state.controllerId) return [];
   const node = controllerId === undefined ? undefined : view.node(controllerId);
@@ -139,5 +148,6 @@ export function controllerChanges({ view, before, after }: Span): readonly Chang
     ? ['{0} becomes the active controller', nodePhrase(node.role, node.id)]
     : ['the cluster has no active controller'];
   const check = node ? `controller ${node.id}` : 'controller not available';
-  return [{ effects: [effect], checks: [check], mayBeNoticedLater: true }];
+  const reasons = node ? reasonSentences(controllerReasonsSince(view, before.state.nextOffset)) : [];
+  return [{ effects: [effect], reasons, checks: isChecked ? [check] : [], mayBeNoticedLater: true }];
 }

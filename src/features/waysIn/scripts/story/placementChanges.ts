@@ -1,7 +1,6 @@
 import type { Phrase } from '../../../../base/text/phrase';
 import { optionValue } from '../../../../base/typedCall';
-import { noLeader } from '../../../../sim/model/cluster';
-import { isBroker } from '../../../../sim/model/liveness';
+import { asksForElection } from '../../../common/checks/eventAspects';
 import { countedPartitions, partitionCounts } from '../../../common/checks/partitionCounts';
 import { readKafkaCall } from '../../../common/command/arguments/kafkaCall';
 import {
@@ -16,8 +15,10 @@ import {
   someOf,
   troubleOf,
 } from '../../../views/changes/partitionChanges';
-import { type Change, idsText, maxNamed, numberQuestion, type Question, type Span } from './change';
-import { onlyChangedNode } from './nodeChanges';
+import { type Change, idsText, maxNamed, type Span } from './change';
+import { eventCheck, onlyChangedNode } from './nodeChanges';
+import { placementQuestions } from './placementQuestions';
+import { placementReasons } from './reasons';
 import { describeCommand } from './topicChanges';
 
 /** A reassignment may also change only the order. */
@@ -43,18 +44,32 @@ export function placementChanges(span: Span): readonly Change[] {
   const isLarge = countOf(groups) > maxNamed;
   const named = isLarge ? [{ ...worst, numbers: worst.numbers.slice(0, 1) }] : groups;
   const checks = named.flatMap((group) => namesOf(group).flatMap((name) => checksOf(name, group)));
+  const { cause, isElection } = causeOf(span, groups) ?? {};
+  // Time alone can bring the same leader.
+  if (isElection && hasNewLeader(worst)) checks.push(eventCheck(span, 'manual election', firstNameOf([worst])));
   const effects = effectsOf(groups);
   const isOnlyIsr = groups.every((group) => !group.after.hasNoLeader && !hasNewLeader(group) && !isReassigned(group));
   return [
     {
-      cause: causeOf(span, groups),
+      cause,
       effects,
+      reasons: reasonsOf(span, groups),
       shortEffect: isOnlyIsr ? ownIsrEffect(groups, changedId) : ownReplicasEffect(groups),
       checks: isLarge ? [...checks, ...countChecks(span)] : checks,
       shownBy: named.map(({ topic, numbers }) => describeCommand(span, topic, numbers[0])),
-      question: questionOn(span, worst),
+      // The question would omit the plan of a reassignment.
+      questions: isReassigned(worst) ? [] : placementQuestions(span, worst, { isElection }),
     },
   ];
+}
+
+/** Of several partitions, the reasons are those of the first one, about which a question asks. */
+function reasonsOf(span: Span, groups: readonly PartitionGroup[]): readonly Phrase[] {
+  const reasons = placementReasons(span, groups[0]!);
+  // The effects name only the partitions with another leader, if there are any.
+  const moved = groups.filter((group) => hasNewLeader(group) || group.after.hasNoLeader);
+  if (countOf(moved.length > 0 ? moved : groups) === 1 || reasons.length === 0) return reasons;
+  return [['Take {0} as an example.', firstNameOf(groups)], ...reasons];
 }
 
 /** The higher, the better a partition shows the change. */
@@ -81,20 +96,21 @@ function checksOf(name: string, group: PartitionGroup): readonly string[] {
 }
 
 /** The states do not show whether a command has asked for an election or a reassignment. The events do. */
-function causeOf({ view, before }: Span, groups: readonly PartitionGroup[]): Phrase | undefined {
+function causeOf(
+  { view, before }: Span,
+  groups: readonly PartitionGroup[],
+): { readonly cause: Phrase; readonly isElection?: true } | undefined {
   for (const { first } of view.events.groupedSince(before.state.nextOffset)) {
     const call = first.cause.kind === 'command' ? readKafkaCall(first.cause.words) : undefined;
     const tool = call?.tool;
-    if (tool === 'kafka-reassign-partitions' && groups.some(isReassigned))
-      return [
-        optionValue(call, 'cancel') !== undefined
-          ? 'the reassignment of {0} is cancelled'
-          : 'a reassignment of {0} begins',
-        someOf(groups.filter(isReassigned)),
-      ];
-    if (tool !== 'kafka-leader-election' && tool !== 'kafka-preferred-replica-election') continue;
-    if (first.kind === 'unclean-election') return ['an unclean election runs'];
-    if (first.kind === 'election') return ['a preferred election runs'];
+    if (tool === 'kafka-reassign-partitions' && groups.some(isReassigned)) {
+      const isCancelled = optionValue(call, 'cancel') !== undefined;
+      const sentence = isCancelled ? 'the reassignment of {0} is cancelled' : 'a reassignment of {0} begins';
+      return { cause: [sentence, someOf(groups.filter(isReassigned))] };
+    }
+    if (!asksForElection(first.cause)) continue;
+    if (first.kind === 'unclean-election') return { cause: ['an unclean election runs'], isElection: true };
+    if (first.kind === 'election') return { cause: ['a preferred election runs'], isElection: true };
   }
   return undefined;
 }
@@ -165,55 +181,4 @@ function ownReplicasEffect(groups: readonly PartitionGroup[]): Phrase | undefine
   const hasOnlyBegun = countOf(groups) === 1 && before.addingReplicas.length === 0 && after.addingReplicas.length > 0;
   if (!hasOnlyBegun || before.leader !== after.leader || hasNewIsr(groups[0]!)) return undefined;
   return ['its replicas are {0} until the new ones are in sync', after.replicas.join()];
-}
-
-function questionOn(span: Span, group: PartitionGroup): Question | undefined {
-  const { before, after } = group;
-  const name = firstNameOf([group]);
-  const situation: Phrase = before.hasNoLeader
-    ? ['{0} has the replicas {1}, and no leader.', name, before.replicas.join()]
-    : [
-        '{0} has the replicas {1}. Broker {2} leads, and the ISR is {3}.',
-        name,
-        before.replicas.join(),
-        before.leader,
-        idsText(before.isr),
-      ];
-  if (hasNewLeader(group) || after.hasNoLeader)
-    return { situation, text: ['Which broker leads {0} then?', name], ...leaderChoices(span, group) };
-  if (!hasNewIsr(group)) return undefined;
-  if (before.isr.length === after.isr.length)
-    return {
-      situation,
-      text: ['Which brokers are in the ISR of {0} then?', name],
-      choices: [idsText(before.isr), idsText(after.isr)],
-      rightIndex: 1,
-    };
-  return numberQuestion(
-    { situation, text: ['How many replicas of {0} are in the ISR then?', name] },
-    {
-      right: after.isr.length,
-      earlier: before.isr.length,
-      highest: Math.max(before.replicas.length, after.replicas.length),
-    },
-  );
-}
-
-/** Kafka may still list a leader that is dead. Both that broker and "none" are true then, so only one is a choice. */
-function leaderChoices({ view }: Span, group: PartitionGroup): Pick<Question, 'choices' | 'rightIndex'> {
-  const { topic, numbers, before, after } = group;
-  const listed = view.partition(view.topic(topic)!, numbers[0]!)!.leader;
-  const brokerIds = view
-    .nodes()
-    .filter(isBroker)
-    .map(({ id }) => id);
-  const candidates = [after.leader, before.leader, ...after.replicas, ...before.replicas, ...brokerIds];
-  const ids = [...new Set(candidates)].filter((id) => id !== noLeader && (id === after.leader || id !== listed));
-  const offered = ids.slice(0, maxNamed).sort((one, other) => one - other);
-  if (after.hasNoLeader || view.node(after.leader)?.process === 'running') offered.push(noLeader);
-  return {
-    // "none yet" is as long as "broker 1", so that `lab lint` finds no way to guess.
-    choices: offered.map((id): Phrase => (id === noLeader ? ['none yet'] : ['broker {0}', id])),
-    rightIndex: offered.indexOf(after.leader),
-  };
 }

@@ -1,9 +1,12 @@
-import { countPhrase, type Phrase } from '../../../../base/text/phrase';
+import type { Phrase } from '../../../../base/text/phrase';
 import { shellLine } from '../../../../base/text/shell';
 import { scriptNames } from '../../../../kafka/tools/registry';
-import { firstNameOf, partitionChanges } from '../../../views/changes/partitionChanges';
-import { type Change, idsText, maxNamed, numberQuestion, type Question, type Span } from './change';
+import { parseQuery, queryValue } from '../../../common/checks/check';
+import { type PartitionGroup, partitionChanges } from '../../../views/changes/partitionChanges';
+import { type Change, maxNamed, type Span } from './change';
 import { changedNames, noRecords, type RecordCounts } from './moment';
+import { recordReasons } from './reasons';
+import { recordQuestions } from './recordQuestions';
 
 /** The counts that a check can read. */
 const checkedCounts = ['written', 'waiting', 'refused', 'removed', 'lost'] as const;
@@ -28,16 +31,21 @@ export function recordChanges(span: Span): readonly Change[] {
     const growth = (name: keyof RecordCounts) => later[name] - earlier[name];
     const isWrite = growth('written') > 0 || growth('refused') > 0;
     const acks = isWrite ? acksOf(span, topic) : undefined;
+    const partition = onlyPartitionOf(span, topic);
     const change: Change = {
       cause: isWrite ? writeCause(topic, acks) : deletionCause(span, topic),
       effects: fateClauses
         .filter(([name]) => growth(name) > 0)
         .map(([name, forOne, forSeveral]) => [growth(name) === 1 ? forOne : forSeveral, topic, growth(name)]),
-      checks: changed.map((name) => `records ${topic} ${name} ${later[name] || 'none'}`),
+      checks: [
+        ...changed.map((name) => `records ${topic} ${name} ${later[name] || 'none'}`),
+        ...(acks !== undefined && growth('written') > 0 ? acksChecks(span, topic, acks, growth('waiting') > 0) : []),
+      ],
       shownBy: changed.includes('lost')
         ? [shellLine`kafka-lab ledger ${topic} --summary`]
         : offsetsCommands(span, topic, changed),
-      question: questionOn(span, topic, earlier, later),
+      questions: partition ? recordQuestions(span, partition, earlier, later) : [],
+      reasons: partition ? recordReasons(span, partition, growth) : [],
       kindOfWrite: isWrite ? [topic, acks, ...changed].join(' ') : undefined,
     };
     if (changed.includes('lost')) changes.unshift(change);
@@ -46,8 +54,20 @@ export function recordChanges(span: Span): readonly Change[] {
   return changes.slice(0, maxNamed);
 }
 
-export const hasNewLoss = ({ before, after }: Span): boolean =>
-  [...after.records].some(([topic, { lost }]) => lost > (before.records.get(topic)?.lost ?? 0));
+/** Undefined for a topic with several partitions, because the learner cannot know which one has a record. */
+function onlyPartitionOf({ before, after }: Span, topic: string): PartitionGroup | undefined {
+  const [earlier, later] = [before, after].map(({ state }) => state.topics.filter(({ name }) => name === topic));
+  const [group, ...others] = partitionChanges(earlier!, later!).ofUsers;
+  return group?.count === 1 && others.length === 0 ? group : undefined;
+}
+
+/** A write with acks=all is counted only after its commit. Until then, the counts of the other values must not grow. */
+function acksChecks({ view }: Span, topic: string, acks: string, isWaiting: boolean): readonly string[] {
+  return (acks === 'all' && isWaiting ? ['0', '1'] : [acks]).flatMap((value) => {
+    const query = parseQuery(`records ${topic} acks-${value}`);
+    return query.ok ? [`${query.value.text} ${Number(queryValue(view, query.value)) || 'none'}`] : [];
+  });
+}
 
 /** Undefined unless all new writes to the topic had the same value. */
 function acksOf({ view, before }: Span, topic: string): string | undefined {
@@ -64,15 +84,6 @@ function writeCause(topic: string, acks: string | undefined): Phrase {
   return acks === undefined
     ? ['a producer writes to {0}', topic]
     : ['a producer writes to {0} with acks={1}', topic, acks];
-}
-
-/** What decides the fate of a write. Of several partitions, the learner cannot know which one gets it. */
-function isrSentence({ before }: Span, topic: string): Phrase | undefined {
-  const topics = before.state.topics.filter(({ name }) => name === topic);
-  const [group, ...others] = partitionChanges(topics, topics).ofUsers;
-  if (!group || group.count > 1 || others.length > 0 || group.after.hasNoLeader) return undefined;
-  const { isr, minIsr } = group.after;
-  return ['The ISR of {0} is {1}, and min ISR is {2}.', firstNameOf([group]), idsText(isr), minIsr];
 }
 
 function deletionCause({ view, before }: Span, topic: string): Phrase | undefined {
@@ -92,46 +103,6 @@ function offsetsCommands({ view, server }: Span, topic: string, changed: readonl
     ? 'kafka-get-offsets --bootstrap-server'
     : 'kafka-run-class kafka.tools.GetOffsetShell --broker-list';
   return [`${tool} ${shellLine`${server} --topic ${topic}`}${changed.includes('removed') ? ' --time -2' : ''}`];
-}
-
-/** They have the same length, so that `lab lint` finds no way to guess. */
-const writeChoices: readonly Phrase[] = [
-  ['It is written and then committed.'],
-  ['It is written, but not committed.'],
-  ['It fails, and nothing is written.'],
-];
-
-function questionOn(span: Span, topic: string, earlier: RecordCounts, later: RecordCounts): Question {
-  const growth = (name: keyof RecordCounts) => later[name] - earlier[name];
-  const isWritten = growth('written') > 0 && growth('refused') === 0 && growth('dropped') === 0;
-  const rightIndex = [
-    isWritten && later.waiting === 0,
-    isWritten && growth('waiting') === growth('written'),
-    growth('written') === 0 && growth('refused') > 0,
-  ].indexOf(true);
-  if (rightIndex >= 0 && growth('lost') === 0)
-    return {
-      situation: isrSentence(span, topic),
-      text: ['What happens to the write?'],
-      choices: writeChoices,
-      rightIndex,
-    };
-  const questions = [
-    ['lost', 'How many acknowledged records of {0} are lost then?'],
-    ['removed', 'How many records of {0} are deleted then?'],
-    ['waiting', 'How many records of {0} wait for their commit then?'],
-    ['committed', 'How many records of {0} are committed then?'],
-  ] as const;
-  const [name, sentence] = questions.find(([each]) => growth(each) !== 0) ?? questions[3];
-  const kept = countPhrase(earlier.committed + earlier.waiting, 'record');
-  const situation: Phrase =
-    earlier.waiting > 0
-      ? ['{0} has {1}. Not committed yet: {2}.', topic, kept, earlier.waiting]
-      : ['{0} has {1}.', topic, kept];
-  return numberQuestion(
-    { situation, text: [sentence, topic] },
-    { right: later[name], earlier: earlier[name], highest: later.written },
-  );
 }
 
 /** The groups whose committed offsets have changed. */

@@ -1,11 +1,14 @@
 import type { Sandbox } from '../../../course/labs/running/sandbox';
 import { shapeOfCommand } from '../../../course/labs/verdict/callShape';
 import { type Moment, momentOf, outlineOfMoment } from './moment';
+import { weights } from './question';
 import { type Summary, summaryOf } from './summary';
 
 export interface PlayedCommand {
   readonly text: string;
   readonly hasFailed: boolean;
+  /** Cluster time. */
+  readonly tookMs: number;
 }
 
 /** Commands that belong together, and what they have changed. */
@@ -16,6 +19,13 @@ export interface Part {
 
 interface OpenPart extends Part {
   readonly start: Moment;
+}
+
+interface PartOptions {
+  /** Runs whenever the latest part has begun or grown. The cluster is then at the end of that part. */
+  readonly afterPart?: (index: number, part: Part) => Promise<void>;
+  /** The commands stand below one comment, so they are parted only where one part could not teach them. */
+  readonly belongTogether?: boolean;
 }
 
 /** Runs commands in a sandbox that has a cluster, and tells what they do to it. */
@@ -50,12 +60,8 @@ export class Story {
    * Each command that changes something begins a part, unless it belongs to the part before it. A command that only
    * shows something follows its part. Any other one, such as a wait without an effect, leads into the next part: after
    * a change, a wait could make up for it, and the part's checks would pass without it.
-   * @param afterPart runs whenever the latest part has begun or grown. The cluster is then at the end of that part
    */
-  async playInParts(
-    commands: readonly string[],
-    afterPart?: (index: number, part: Part) => Promise<void>,
-  ): Promise<readonly Part[]> {
+  async playInParts(commands: readonly string[], { afterPart, belongTogether }: PartOptions): Promise<readonly Part[]> {
     const parts: OpenPart[] = [];
     const leadIn: PlayedCommand[] = [];
     let end = this.now;
@@ -65,7 +71,8 @@ export class Story {
       const last = parts.at(-1);
       const summary = this.summarySince(end);
       if (summary.checks.length > 0) {
-        const joined = last && this.joinedSummary(last, summary);
+        const joined =
+          last && (this.joinedSummary(last, summary) ?? (belongTogether ? this.jointLesson(last, summary) : undefined));
         if (last && joined)
           parts[parts.length - 1] = { ...last, commands: [...last.commands, ...leadIn], summary: joined };
         else parts.push({ start: end, commands: [...leadIn], summary });
@@ -79,8 +86,15 @@ export class Story {
     return leadIn.length > 0 ? [...parts, { commands: leadIn, summary: this.summarySince(end) }] : parts;
   }
 
+  /** Those commands of a summary that can show it now without changing the story. */
+  async looksAt({ shownBy }: Summary): Promise<readonly string[]> {
+    const looks: string[] = [];
+    for (const command of shownBy) if (await this.showsOnly(command)) looks.push(command);
+    return looks;
+  }
+
   /** Whether a command prints something, and changes nothing. One that waits for a dead broker would move the clock. */
-  async showsOnly(command: string): Promise<boolean> {
+  private async showsOnly(command: string): Promise<boolean> {
     const restore = this.sandbox.checkpoint('shown');
     const before = this.now;
     const { hasFailed, onlyShows } = await this.play(command);
@@ -101,6 +115,17 @@ export class Story {
     return summary.failureChecks.every((check) => joined.checks.includes(check)) ? joined : undefined;
   }
 
+  /** Failures of one kind can share a part, and so can changes that raise no question. No check may get lost. */
+  private jointLesson({ start, summary }: OpenPart, next: Summary): Summary | undefined {
+    const joined = this.summarySince(start);
+    const keeps = (checks: readonly string[]) => checks.every((check) => joined.checks.includes(check));
+    const both = [summary, next];
+    if (joined.hasOneCause && both.every(({ failureChecks }) => failureChecks.length > 0 && keeps(failureChecks)))
+      return joined;
+    const isRoutine = both.every(({ questions }) => questions.every(({ weight }) => weight === weights.routine));
+    return isRoutine && keeps(summary.checks) ? joined : undefined;
+  }
+
   async play(text: string): Promise<PlayedCommand & { readonly onlyShows: boolean }> {
     const { sandbox, now: before } = this;
     sandbox.lastProblem = undefined;
@@ -112,6 +137,7 @@ export class Story {
     return {
       text,
       hasFailed: exitCode !== 0,
+      tookMs: this.now.state.nowMs - before.state.nowMs,
       onlyShows: output !== '' && (hasSameHistory || hasError || isConsumer()),
     };
   }

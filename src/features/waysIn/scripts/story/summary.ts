@@ -1,10 +1,10 @@
 import { translatorFor } from '../../../../base/text/language';
-import type { Phrase } from '../../../../base/text/phrase';
+import { distinctPhrases, type Phrase } from '../../../../base/text/phrase';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { evaluateCheck, parseCheck } from '../../../common/checks/check';
 import { suggestedServer } from '../../../common/command/hints/suggestedServer';
 import { hasContinued } from '../../../views/changes/states';
-import type { Question, Span } from './change';
+import type { Change, Span } from './change';
 import type { Moment } from './moment';
 import {
   controllerChanges,
@@ -15,7 +15,8 @@ import {
   sessionChanges,
 } from './nodeChanges';
 import { placementChanges } from './placementChanges';
-import { groupChanges, hasNewLoss, recordChanges } from './recordChanges';
+import type { Question } from './question';
+import { groupChanges, recordChanges } from './recordChanges';
 import { settingChanges, topicChanges } from './topicChanges';
 
 /** All changes between two moments. See `Change`. */
@@ -24,13 +25,16 @@ export interface Summary {
   /** Cluster time. */
   readonly tookMs: number;
   readonly effects: readonly Phrase[];
+  /** The effects again, each kind with its reasons. */
+  readonly explained: readonly Pick<Change, 'effects' | 'reasons'>[];
   readonly shortEffect: Phrase | undefined;
   /** Empty if nothing has changed that a check can read. */
   readonly checks: readonly string[];
   /** Those of the processes and the faults. */
   readonly failureChecks: readonly string[];
   readonly shownBy: readonly string[];
-  readonly question: Question | undefined;
+  /** The best one comes first. A lab asks at most one of them. */
+  readonly questions: readonly Question[];
   /** There were only failures, which Kafka has not noticed yet. */
   readonly isUnnoticed: boolean;
   /** Otherwise `cause` tells only the first one. */
@@ -56,8 +60,9 @@ export function summaryOf(view: StoredCluster, before: Moment, after: Moment): S
     ...topicChanges(span),
     ...settingChanges(span),
     ...groupChanges(span),
-    // Sessions and the controller matter to a story only if no partition does.
-    ...(placements.length === 0 ? [...sessionChanges(span), ...controllerChanges(span)] : []),
+    // Sessions matter to a story only if no partition does.
+    ...(placements.length === 0 ? sessionChanges(span) : []),
+    ...controllerChanges(span, placements.length === 0),
   ];
   const hasRecords = [...after.records.values()].some(({ committed }) => committed > 0);
   const checks = [
@@ -70,11 +75,13 @@ export function summaryOf(view: StoredCluster, before: Moment, after: Moment): S
     cause: cause ?? ['time passes'],
     tookMs: after.state.nowMs - before.state.nowMs,
     effects: changes.flatMap(({ effects = [] }) => effects),
+    explained: changes,
     shortEffect: placements[0]?.shortEffect,
     checks: checks.filter((check) => passes(view, check)),
     failureChecks: failures.flatMap((change) => change.checks),
     shownBy: [...new Set(changes.flatMap(({ shownBy = [] }) => shownBy))],
-    question: questionOf(span, placements[0]?.question, records[0]?.question),
+    // A question tells one cause, so it would omit the others.
+    questions: otherCauses.length > 0 ? [] : questionsOf(placements[0]?.questions, records[0]?.questions),
     isUnnoticed: changes.length > 0 && changes.every(({ mayBeNoticedLater }) => mayBeNoticedLater),
     hasOneCause: otherCauses.length === 0,
     isWait: cause === undefined,
@@ -82,14 +89,11 @@ export function summaryOf(view: StoredCluster, before: Moment, after: Moment): S
   };
 }
 
-/** A loss outweighs the election that has caused it. The learner needs the facts of both to predict it. */
-function questionOf(
-  span: Span,
-  onPlacement: Question | undefined,
-  onRecords: Question | undefined,
-): Question | undefined {
-  if (!onPlacement?.situation || !onRecords?.situation || !hasNewLoss(span)) return onPlacement ?? onRecords;
-  return { ...onRecords, situation: ['{0} {1}', onPlacement.situation, onRecords.situation] };
+/** A loss outweighs the election that has caused it. The fate of records depends on the facts of both. */
+function questionsOf(onPlacement: readonly Question[] = [], onRecords: readonly Question[] = []): readonly Question[] {
+  const placementFacts = onPlacement[0]?.facts ?? [];
+  const withBoth = onRecords.map((each) => ({ ...each, facts: distinctPhrases([...placementFacts, ...each.facts]) }));
+  return onRecords[0]?.kind === 'lost' ? [...withBoth, ...onPlacement] : [...onPlacement, ...withBoth];
 }
 
 /** A value such as "not set" would be read as a pattern. A check with it is left out. */
@@ -98,9 +102,12 @@ function passes(view: StoredCluster, text: string): boolean {
   return check.ok && !text.includes('\n') && evaluateCheck(view, check.value).passed;
 }
 
-/** A clause at the beginning of a sentence or a title. No English clause begins with a topic's name. */
+/**
+ * A clause at the beginning of a sentence or a title. No English clause begins with a topic's name. It has one line,
+ * because a line break in a setting's value would end a script's comment.
+ */
 export function capitalized(clause: Phrase, language: string): string {
-  const text = translatorFor(language)(clause);
+  const text = translatorFor(language)(clause).replace(/[\s\p{Cc}]+/gu, ' ');
   return language === 'en' ? text.charAt(0).toUpperCase() + text.slice(1) : text;
 }
 
