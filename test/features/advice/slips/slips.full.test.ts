@@ -183,7 +183,7 @@ test.each(['manual', 'live'])('an offer for a producer or a consumer is tried, w
     [`${load} --topci strict --command-property acks=0`, / Try: /],
     [`${load} --topci strict`, refused('(?:NOT_ENOUGH_REPLICAS|fewer in-sync|Expiring)')],
     [`${endless} --topci strict --acks 1`, / Try: /],
-    [`${endless} --topci strict --max-messages 3`, refused('NOT_ENOUGH_REPLICAS')],
+    [`${endless} --topci strict --max-messages 3`, refused('fewer in-sync replicas')],
     [`kafka-console-consumer ${server} --topci keyed`, / Try: /],
     [`kafka-console-consumer ${server} --topci keyed --timeout-ms 9000`, / Try: /],
     [`kafka-verifiable-consumer ${server} --topci keyed --group-id g`, / Try: /],

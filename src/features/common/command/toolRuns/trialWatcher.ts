@@ -53,7 +53,7 @@ export class TrialWatcher extends ToolWatcher {
   errorAfter(exitCode: number): string | undefined {
     this.exitCode = exitCode;
     if (this.hasFailed) return this.lastError ?? this.lastProblem ?? this.lastLine;
-    // A producer may still retry, or print its errors only as JSON.
+    // A producer may still retry, so it has reported no problem yet.
     const writeErrors = this.clientRequests.flatMap(errorCodesOfWrite);
     return writeErrors.includes('NONE') ? undefined : writeErrors.at(-1);
   }
