@@ -1,5 +1,5 @@
 import { isConsideredAlive, isDownWithSession } from '../model/liveness';
-import type { LeaderReason, ReplicaReason, TimerReason } from '../model/reasons';
+import type { LeaderReason, Reason, ReplicaReason, TimerReason } from '../model/reasons';
 import type { Turn } from '../model/turn';
 
 // The facts of a reason that a rule cannot know, because it sees only the partition. Both modes share them.
@@ -16,13 +16,15 @@ export function absenceReason(turn: Turn, brokerId: number): ReplicaReason {
   return { kind: broker?.process === 'stopped' ? 'stopped' : 'unregistered', brokers };
 }
 
-/** A rule's reason for an election, and the periodic check that has held it. */
-export function electionReasons(turn: Turn, reason: LeaderReason): readonly (LeaderReason | TimerReason)[] {
-  const elected: LeaderReason = isDownWithSession(turn.node(reason.leader)!)
-    ? { ...reason, isUnnoticed: true }
-    : reason;
+/** Returns a function that completes a rule's reason for an election, also with the periodic check that has held it. */
+export function electionExplainer(turn: Turn): (reason: LeaderReason) => readonly Reason[] {
   const timer = electionTimer(turn);
-  return timer ? [elected, timer] : [elected];
+  const unnoticed = turn.nodes().filter(isDownWithSession);
+  return (reason) => {
+    const isUnnoticed = unnoticed.some(({ id }) => id === reason.leader);
+    const elected: LeaderReason = isUnnoticed ? { ...reason, isUnnoticed } : reason;
+    return timer ? [elected, timer] : [elected];
+  };
 }
 
 function electionTimer(turn: Turn): TimerReason | undefined {

@@ -21,18 +21,20 @@ export function changeByZooKeeperController(
   hasRecoveryState: boolean,
   reasons: readonly Reason[] = [],
 ): PartitionChangeRecord {
+  const fields: ChangedFields = {};
+  if (leader !== undefined) fields.leader = leader;
+  if (isr) fields.isr = isr;
+  if (unclean) fields.unclean = true;
+  if (unclean && hasRecoveryState) fields.recovering = true;
+  if (reasons.length > 0) fields.reasons = reasons;
   return {
     type: 'PartitionChangeRecord',
     topicId: partition.topicId,
     partitionId: partition.partition,
-    ...(leader !== undefined && { leader }),
-    ...(isr && { isr }),
-    ...(unclean && { unclean }),
-    ...(unclean && hasRecoveryState && { recovering: true }),
+    ...fields,
     leaderEpoch: partition.leaderEpoch + 1,
     partitionEpoch: partition.partitionEpoch + 1,
     controllerEpoch,
-    ...(reasons.length > 0 && { reasons }),
   };
 }
 
@@ -162,7 +164,8 @@ export function changeInKraft(
   let reasons = target.reasons ?? noReasons;
   if (elected.reason) {
     const reason = target.isRequested ? asRequested(elected.reason) : elected.reason;
-    reasons = [...(rules.explainElection?.(reason) ?? [reason]), ...reasons];
+    const ofElection = rules.explainElection?.(reason) ?? [reason];
+    reasons = reasons.length === 0 ? ofElection : ofElection.concat(reasons);
   }
   if (plan.isr.length < requested.isr.length) {
     reasons = [...reasons, { kind: 'reassigned', brokers: requested.isr.filter((id) => !plan.isr.includes(id)) }];

@@ -1,6 +1,5 @@
-import type { ClusterRecord } from '../../sim/model/records';
+import type { RecordType } from '../../sim/model/records';
 import type { Statements } from './connection';
-import { recordData } from './historyRows';
 
 /** How many rows one statement adds. The overhead of one call to SQLite is as large as the work for one row. */
 const rowsPerInsert = 20;
@@ -17,8 +16,8 @@ export class RecordWriter {
   constructor(private readonly statements: Statements) {}
 
   /** @param timeMs cluster time @param cause id of its row in table `cause` */
-  add(offset: number, timeMs: number, record: ClusterRecord, cause: number): void {
-    this.buffered.push(offset, timeMs, record.type, recordData(record), cause);
+  add(offset: number, timeMs: number, type: RecordType, data: string, cause: number): void {
+    this.buffered.push(offset, timeMs, type, data, cause);
     if (this.buffered.length < rowsPerInsert * columnCount) return;
     this.statements.sql(insertMany).run(...this.buffered);
     this.buffered = [];

@@ -1,6 +1,7 @@
 import type { Reason, WithReasons } from '../../sim/model/reasons';
 import type { ClusterRecord } from '../../sim/model/records';
 import type { Statements } from './connection';
+import { recordData } from './historyRows';
 
 // A failover gives thousands of records the same few reasons. So of the records of one cause, only the first stores
 // them. The others have its offset in the field `why`.
@@ -9,41 +10,53 @@ interface SharingRecord extends WithReasons {
   readonly why?: number;
 }
 
-/** Shortens the records of one cause. */
-export class ReasonSharer {
-  /** The offset of the first record with these reasons, by their JSON. */
-  private readonly offsets = new Map<string, number>();
-  /** Most records have the same list as the one before, which then needs no JSON. */
-  private last: { readonly reasons: readonly Reason[]; readonly offset: number } | undefined;
+/** Reasons with offsets of logs differ in each partition, and must not make the search long. */
+const maxListsPerKey = 8;
 
-  /** The record for the row at this offset. */
-  shortened(record: ClusterRecord, offset: number): ClusterRecord {
+/** Writes the records of one cause as values for the column `record.data`. */
+export class ReasonSharer {
+  /** The stored lists of reasons, by the replicas of their election, or else by their first kind. */
+  private readonly stored = new Map<string, { readonly reasons: readonly Reason[]; readonly offset: number }[]>();
+
+  dataOf(record: ClusterRecord, offset: number): string {
     const { reasons } = record as WithReasons;
-    if (!reasons) return record;
-    if (reasons !== this.last?.reasons) {
-      const key = JSON.stringify(reasons);
-      if (!this.offsets.has(key)) this.offsets.set(key, offset);
-      this.last = { reasons, offset: this.offsets.get(key)! };
-    }
-    return this.last.offset === offset ? record : withSharedReasons(record, this.last.offset);
+    const first = reasons?.[0];
+    if (!first) return recordData(record);
+    const key = 'replicas' in first ? first.replicas.join() : first.kind;
+    const lists = this.stored.get(key) ?? [];
+    const equal = lists.find((each) => isEqual(each.reasons, reasons));
+    if (equal) return `${dataWithoutReasons(record).slice(0, -1)},"why":${equal.offset}}`;
+    this.stored.set(key, [{ reasons, offset }, ...lists].slice(0, maxListsPerKey));
+    return recordData(record);
   }
 
   clear(): void {
-    this.offsets.clear();
-    this.last = undefined;
+    this.stored.clear();
   }
 }
 
-function withSharedReasons(record: ClusterRecord, why: number | undefined): ClusterRecord {
-  const shortened: Record<string, unknown> = { ...record };
-  // JSON leaves out such a field, and `delete` would make the object slow.
-  shortened.reasons = undefined;
-  shortened.why = why;
-  return shortened as unknown as ClusterRecord;
+/** Compares plain data. Comparing its JSON would slow a large election down by a fifth. */
+function isEqual(one: unknown, other: unknown): boolean {
+  if (one === other) return true;
+  if (typeof one !== 'object' || typeof other !== 'object' || !one || !other) return false;
+  if (Array.isArray(one)) {
+    return Array.isArray(other) && one.length === other.length && one.every((each, at) => isEqual(each, other[at]));
+  }
+  const [fields, otherFields] = [one as Record<string, unknown>, other as Record<string, unknown>];
+  for (const name in fields) if (!isEqual(fields[name], otherFields[name])) return false;
+  for (const name in otherFields) if (!(name in fields)) return false;
+  return true;
 }
 
-export function withoutReasons(record: ClusterRecord): ClusterRecord {
-  return 'reasons' in record ? withSharedReasons(record, undefined) : record;
+/** The record lacks its reasons only during this call. A copy without them would slow a failover down by a tenth. */
+export function dataWithoutReasons(record: ClusterRecord): string {
+  const changeable = record as { reasons?: readonly Reason[] | undefined };
+  const { reasons } = changeable;
+  if (!reasons) return recordData(record);
+  changeable.reasons = undefined;
+  const data = recordData(record);
+  changeable.reasons = reasons;
+  return data;
 }
 
 /** Returns a function that gives a parsed record its reasons back. It changes that record. */

@@ -12,7 +12,7 @@ import { insertFailedAction } from './failedActions';
 import { sameCommandAs } from './historyRows';
 import type { LatestCommands, NewCommand } from './latestCommands';
 import type { Replay } from './replay';
-import { ReasonSharer, withoutReasons } from './sharedReasons';
+import { dataWithoutReasons, ReasonSharer } from './sharedReasons';
 import type { StateView } from './stateView';
 import { storedCause, storedFailure, storedRecord } from './storedRecords';
 import type { StoredView } from './storedView';
@@ -67,10 +67,10 @@ export class SqliteAppender implements Appender {
     this.causeId ??= this.insertCause(cause);
     // A dry run is rolled back, so it has no events.
     if (!this.isDryRun) this.story.addRecord(record, this.nextOffset, before);
-    const row =
-      this.isDryRun || this.isCopying ? withoutReasons(record) : this.reasons.shortened(record, this.nextOffset);
+    const isPlain = this.isDryRun || this.isCopying;
+    const data = isPlain ? dataWithoutReasons(record) : this.reasons.dataOf(record, this.nextOffset);
     // `newRecords` is a buffer. Its `flush` writes the records to the history, and `drop` discards them.
-    view.newRecords.add(this.nextOffset++, view.nowMs, row, this.causeId);
+    view.newRecords.add(this.nextOffset++, view.nowMs, record.type, data, this.causeId);
     this.images.saveRowsOf(record, before);
     this.replay.apply(record);
   }

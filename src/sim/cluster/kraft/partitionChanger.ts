@@ -2,12 +2,12 @@ import type { ClusterNode, Partition } from '../../model/cluster';
 import type { PartitionPages } from '../../model/clusterState';
 import { minInsyncReplicas, uncleanElectionEnabled } from '../../model/effectiveConfig';
 import { aliveBrokerIds, collectLaggingFollowers } from '../../model/liveness';
-import type { LeaderReason, ReplicaReason } from '../../model/reasons';
+import type { ReplicaReason } from '../../model/reasons';
 import type { Turn } from '../../model/turn';
 import { isCleanRestart } from '../../rules/nodes';
 import { changeInKraft, type PartitionChangeRules, type PartitionTarget } from '../../rules/partitionChange';
 import { isReportedOffline } from '../fullDisks';
-import { electionReasons } from '../turnReasons';
+import { electionExplainer } from '../turnReasons';
 import { kraftHasTakenOver } from '../zookeeper/migrationState';
 import { isElrEnabled } from './features';
 
@@ -33,7 +33,7 @@ export function partitionChanger(turn: Turn, brokerToRemove?: number): Partition
     reassignmentCompletion: turn.profile.reassignmentCompletion,
     shrinkStartsEpoch: kraftHasTakenOver(turn),
     controllerEpoch: epoch,
-    explainElection: (reason: LeaderReason) => electionReasons(turn, reason),
+    explainElection: electionExplainer(turn),
   };
   // Only the calculation of the ELR uses `minIsr`.
   const rulesFor = (topic: string): PartitionChangeRules => {

@@ -15,7 +15,7 @@ import {
 import { removeReplicaInZooKeeper } from '../../rules/isr';
 import { changeByZooKeeperController } from '../../rules/partitionChange';
 import { isReportedOffline } from '../fullDisks';
-import { absenceReason, electionReasons } from '../turnReasons';
+import { absenceReason, electionExplainer } from '../turnReasons';
 
 /** Writes the decisions of the controller in ZooKeeper mode. An election returns false if it fails. */
 export interface PartitionWriter {
@@ -49,6 +49,7 @@ export function partitionWriter(turn: Turn, stoppingId?: number): PartitionWrite
     onlineIn(partition)(id) &&
     (partition.replicas.includes(id) || !hasOldEffect(turn, 'electionIgnoresIsrMemberWithoutReplica'));
   const hasRecoveryState = turn.profile.znodes.hasLeaderRecoveryState;
+  const explainElection = electionExplainer(turn);
   const absences = new Map<number, readonly Reason[]>();
   const absenceOf = (id: number): readonly Reason[] => {
     if (!absences.has(id))
@@ -59,8 +60,9 @@ export function partitionWriter(turn: Turn, stoppingId?: number): PartitionWrite
     if (!change?.reason) return writeWith(partition, change, []);
     // An election also removes the offline replicas from the ISR.
     const { isr = partition.isr } = change;
-    const absent = partition.isr.filter((id) => !isr.includes(id)).flatMap(absenceOf);
-    return writeWith(partition, change, [...electionReasons(turn, change.reason), ...absent]);
+    let reasons = explainElection(change.reason);
+    for (const id of partition.isr) if (!isr.includes(id)) reasons = reasons.concat(absenceOf(id));
+    return writeWith(partition, change, reasons);
   };
   const writeWith = (
     partition: Partition,
