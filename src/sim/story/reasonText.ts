@@ -64,7 +64,7 @@ const sentences: Sentences = {
   *preferred({ leader, replicas, isUnnoticed }) {
     yield [
       'rule',
-      ['Broker {0} was in the ISR, and is preferred as the first of the replicas {1}.', leader, replicas.join()],
+      ['Broker {0} was the preferred leader (first of the replicas {1}) and in sync.', leader, replicas.join()],
     ];
     yield* unnoticedFailure(leader, isUnnoticed);
   },
@@ -133,7 +133,7 @@ const sentences: Sentences = {
 
   stopped: ({ brokers }) => [['obvious', ['{0} had shut down.', subject(brokers)]]],
   unregistered: ({ brokers }) => [
-    ['detail', ['The cluster had no registration of {0} any more.', brokersPhrase(brokers)]],
+    ['detail', ['The controller no longer saw {0} in the cluster.', brokersPhrase(brokers)]],
   ],
   restarted: ({ brokers }) => [['detail', ['{0} had restarted, and had to catch up again.', subject(brokers)]]],
   'dir-failed': ({ brokers }) => [
@@ -147,18 +147,16 @@ const sentences: Sentences = {
   lagged: ({ brokers, config }) => [
     ['rule', ['{0} had not caught up for {1} ({2}).', subject(brokers), timeOf(config), config.name]],
   ],
-  'caught-up': ({ brokers }) => [
-    ['plain', ['{0} had caught up with the leader, and so joined the ISR.', subject(brokers)]],
-  ],
+  'caught-up': ({ brokers }) => [['plain', ['{0} had caught up with the leader.', subject(brokers)]]],
   'forced-into-isr': ({ brokers }) => [
     ['rule', ['The cancelled reassignment put {0} into the ISR, although it was behind.', brokersPhrase(brokers)]],
   ],
   'below-min-isr': ({ brokers, minIsr }) => [
-    ['detail', ['{0} stayed eligible to lead (ELR), as the ISR fell below min ISR ({1}).', subject(brokers), minIsr]],
-    ['plain', ['Below min ISR nothing is committed, so the ELR misses no committed record.']],
+    ['detail', ['{0} joined the ELR, because the ISR fell below its minimum of {1}.', subject(brokers), minIsr]],
+    ['plain', ['Such an ISR commits nothing, so a replica that leaves it may still lead.']],
   ],
   'min-isr-reached': ({ brokers, minIsr }) => [
-    ['detail', ['{0} left the ELR, because the ISR had reached min ISR ({1}) again.', subject(brokers), minIsr]],
+    ['detail', ['{0} left the ELR, because the ISR had its minimum of {1} again.', subject(brokers), minIsr]],
   ],
   'unclean-shutdown': ({ brokers }) => [
     ['detail', ['{0} left the ELR, because an unclean shutdown can lose records.', subject(brokers)]],
@@ -177,7 +175,7 @@ const sentences: Sentences = {
     ['rule', ['{0} had left the ISR, but this release moves it only with a write.', subject(brokers)]],
   ],
   'watermark-at-min-isr': ({ brokers, minIsr }) => [
-    ['rule', ['It stands still below min ISR ({1}), which the ISR reached with {0}.', brokersPhrase(brokers), minIsr]],
+    ['rule', ['It needs at least {1} replicas in the ISR, and {0} had just joined.', brokersPhrase(brokers), minIsr]],
   ],
   'watermark-in-isr': ({ isr }) => [['rule', ['The whole ISR ({0}) had the records.', isr.join()]]],
 
@@ -197,7 +195,7 @@ const sentences: Sentences = {
       const epochs = writers.map(({ epoch }) => epoch).join(', ');
       yield [
         'rule',
-        ['Broker {0} had got the removed records in the epochs {2}, led by {1}.', broker, leaders, epochs],
+        ['Broker {0} had received the removed records in the epochs {2}, led by {1}.', broker, leaders, epochs],
       ];
     } else if (first.leader === broker) {
       yield ['rule', ['Broker {0} had written the removed records as the leader in epoch {1}.', broker, first.epoch]];
@@ -205,7 +203,7 @@ const sentences: Sentences = {
       yield [
         'rule',
         [
-          'Broker {0} had got the removed records from broker {1}, the leader in epoch {2}.',
+          'Broker {0} had the removed records from broker {1}, the leader in epoch {2}.',
           broker,
           first.leader,
           first.epoch,
@@ -256,6 +254,8 @@ function* unnoticedFailure(leader: number, isUnnoticed: true | undefined): Itera
 function* chanceAmong(candidates: readonly number[], withoutRival: Message): Iterable<RankedSentence> {
   yield [
     'rule',
-    candidates.length > 1 ? ['In Kafka, chance decides which of {0} wins.', candidates.join(', ')] : withoutRival,
+    candidates.length > 1
+      ? ['In Kafka, it is chance whether {0} or {1} wins.', candidates.slice(0, -1).join(', '), candidates.at(-1)!]
+      : withoutRival,
   ];
 }

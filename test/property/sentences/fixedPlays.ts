@@ -27,8 +27,7 @@ export const fixedPlays: Readonly<Record<string, Play>> = {
     fault pause 1 2 --after 1s; fault resume 1 2 --after 3s; clock advance 4s
     fault pause 3; clock advance 10s; fault resume 3; broker kill 1 2; clock advance 10s; broker stop 3`),
   'followers fall behind': play(
-    `fault slow-follower 2; fault slow-follower 3; produce a x --acks 1; clock advance 1m; fault clear
-    fault slow-follower 3; produce a y --acks 1; clock advance 1m`,
+    `${eachOf([1, 2, 3], (id) => `fault slow-follower ${id}`)}; produce a x --acks 1; clock advance 1m`,
     { config: 'min.insync.replicas=1' },
   ),
   'a broker exits': play('fault fill-disk 2'),

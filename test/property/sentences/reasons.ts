@@ -73,7 +73,7 @@ const watermarkJudges: Judges = {
     (hearing, { ids }) =>
       hearing.now.stored.profile === '2.8-zk' && ifIsrStayed(hearing, areOutside(isrOf(hearing), ids)),
   ),
-  'It stands still below min ISR ({1}), which the ISR reached with {0}.': judge(
+  'It needs at least {1} replicas in the ISR, and {0} had just joined.': judge(
     [nodes, number],
     (hearing, { ids }, minIsr) =>
       hearing.now.partition(hearing.subject).minIsr === minIsr && ifIsrStayed(hearing, areIn(isrOf(hearing), ids)),

@@ -507,3 +507,60 @@ describe('a report never compares two clusters, although they have the same seed
     expect(err).toMatch(/Processed a total of 0 messages\n$/);
   });
 });
+
+describe('the reason of a change', () => {
+  const reasonsIn = (report) => report.match(/^ {2}[A-Z].*/gm) ?? [];
+
+  test('is not given for a stopped follower, and not after an undo', async () => {
+    const { show } = await cluster();
+    expect(reasonsIn(await show('broker stop 2'))).toEqual([]);
+    await show('broker stop 1');
+    expect(reasonsIn(await show('undo'))).toEqual([]);
+  });
+
+  test('names the timeout below the session, and a replica that was passed over below the election', async () => {
+    const { piped, show } = await cluster({ topic: '--replica-assignment 1:3:2' });
+    await piped('fault slow-follower 3', 'produce orders a --acks 1', 'clock advance 1m', 'broker kill 1');
+    expect(await show('clock advance 10s')).toContain(
+      lines(
+        'The session of broker 1 has ended.',
+        '  No heartbeat had come from broker 1 for 9 s (broker.session.timeout.ms).',
+        'orders-0: broker 2 leads now. 1 of 3 replicas is in sync.',
+        '  Broker 2 was the first of the replicas 1,3,2 that was online and in the ISR.',
+        '  Broker 3 came before it, but was not in the ISR.',
+      ),
+    );
+  });
+
+  test('is shared by equal partitions, and many have one example', async () => {
+    for (const topic of ['--replica-assignment 1:2:3,1:2:3', '--partitions 300 --replication-factor 3']) {
+      const { show } = await cluster({ topic });
+      expect(reasonsIn(await show('broker stop 1'))).toEqual([
+        expect.stringContaining('was the first of the replicas'),
+      ]);
+    }
+  });
+
+  test('is in events and explain, also for a partition whose record shares it, and after a redo', async () => {
+    const { piped, show, data } = await cluster({ topic: '--replica-assignment 1:3:2,1:3:2' });
+    await piped('broker stop 1', 'undo', 'redo');
+    const sentence = 'Broker 3 was the first of the replicas 1,3,2 that was online and in the ISR.';
+    expect(await show('explain orders-1')).toContain(`Why broker 3 is the leader\n    ${sentence}`);
+    expect((await show('events')).split(sentence)).toHaveLength(2);
+    expect((await data('kafka-lab events orders-1')).at(-1)).toMatchObject({
+      reason: `${sentence} Broker 1 had shut down.`,
+      reasons: [{ kind: 'first-in-isr', leader: 3, replicas: [1, 3, 2], passedOver: [] }, { kind: 'stopped' }],
+    });
+  });
+
+  test.each([
+    ['4.3-kraft', 'clock advance 1m', 'It waits only for the ISR, and broker 3 had left the ISR.'],
+    ['4.3-kraft', 'fault clear', 'It had waited until a fetch showed that broker 3 had the records.'],
+    ['2.8-zk', 'produce orders b', 'Broker 3 had left the ISR, but this release moves it only with a write.'],
+  ])('of the high watermark on %s after %s', async (profile, line, sentence) => {
+    const { piped, show } = await cluster({ init: `--profile ${profile}` });
+    await piped('fault slow-follower 3', 'produce orders a --acks 1');
+    if (profile === '2.8-zk') expect(await show('clock advance 1m')).not.toContain('has moved to');
+    expect(await show(line)).toMatch(new RegExp(`the high watermark has moved to offset \\d.\n  ${sentence}`));
+  });
+});

@@ -79,7 +79,7 @@ export const partitionJudges: Judges = {
   '{0}, such as {1}': partOfValue,
   '{0}, and {1} more': partOfValue,
   '{0} has no leader. See why: {1}': judge(
-    [partitionName, command],
+    [partitionName, textLike('kafka-lab explain \\S+')],
     ({ now }, name, explain) => hasNoLeader(now.partition(name)) && explain === `kafka-lab explain ${name}`,
   ),
   '{0} has left the ISR.': hasLeftIsr,
