@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { spawnSync } from '../childProcess.mjs';
+import { terminalFolder } from '../features/advice/explain/terminalFolder';
 import { projectFolder, Sandbox } from '../process/sandbox';
 import { testConsoleBlocks } from './consoleBlocks';
 import { linesOf } from './pageExamples';
@@ -32,6 +33,19 @@ test.each(['README.md', 'README.ko.md'])(
     );
   },
 );
+
+test.each([
+  ['README.md', 'en'],
+  ['README.ko.md', 'ko'],
+])('the first screen of %s quotes a reason of the real report', async (page, language) => {
+  const { succeed } = terminalFolder();
+  await succeed('kafka-lab init --quiet');
+  await succeed('kafka-topics --bootstrap-server localhost:9092 --create --topic orders --replica-assignment 1:2:3');
+  const { err } = await succeed('kafka-lab broker stop 1', { language, variables: { KAFKA_LAB_REPORT: 'always' } });
+  const [, change, reason] = /^> (.*?\.) (.*)/m.exec(read(page).split('\n').slice(0, 30).join('\n'))!;
+  expect(err).toContain(change);
+  expect(err).toContain(reason);
+});
 
 testConsoleBlocks(sandbox, ['README.md']);
 
