@@ -39,7 +39,7 @@ test.each([
     'The controller no longer saw broker 2 in the cluster.',
   ],
   [
-    'init --broker-config log.dirs=/a{id},/b{id}; topic t 1:2,1:2; fault lose-disk 2 --dir /a2',
+    'init --broker-config log.dirs=/a{id},/b{id}; topic t 1:2,1:2; fault lose-disk 2 --dir /b2',
     "The replica's log directory on broker 2 had failed.",
   ],
   [
