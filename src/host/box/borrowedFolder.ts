@@ -2,145 +2,190 @@ import { unlessFailed } from '../../base/unlessFailed';
 import { relativePath } from '../files/relativePath';
 import type { Host } from '../host';
 import type { SystemError } from '../interfaces/files';
+import { systemError } from '../memory/systemError';
+import type { Project } from './project';
 
-/** The names of the folders on the way to a borrowed one. They are fixed, so that no output has the real ones. */
-const ownNames = ['up5', 'up4', 'up3', 'up2', 'up1', 'here'];
+/** A script has at least this many folders above its own, so that its path is the same in most projects. */
+const minLevels = 5;
+const maxLinkHops = 40;
+
+/** One of the user's files, folders or links, or a folder of the box on the way to one. */
+export interface Entry {
+  readonly kind: 'file' | 'folder' | 'link';
+  /** The user's path. */
+  readonly source?: string;
+  /** Of a link: an absolute path in the box. */
+  readonly target?: string;
+  /** The box's disk has it. A copied folder still lacks the entries that the script has not changed. */
+  isCopied: boolean;
+  /** The entries that have been looked up. Undefined stands for a hidden or removed one. */
+  readonly children: Map<string, Entry | undefined>;
+  /** The names in the user's folder, once they have been read. */
+  names?: ReadonlySet<string>;
+  /** The fixed name of the next folder on the way to the script, which its real name leads to as well. */
+  readonly way?: { readonly name: string; readonly realName: string };
+}
+
+/** What a path of the box leads to. */
+export interface Spot {
+  /** Without symbolic links before its last name. */
+  readonly path: string;
+  /** Undefined if only the box's disk can have something there. */
+  readonly entry: Entry | undefined;
+  /** Undefined for the box's folder, and for a path outside it. */
+  readonly parent: Spot | undefined;
+}
+
+const ownFolder = (): Entry => ({ kind: 'folder', isCopied: true, children: new Map() });
 
 /**
- * A private copy of a user's folder and of the folders above it. An entry is copied when it is first used, so the copy
- * costs nothing in a big project. The user's files are only read.
+ * A user's project inside a box's folder. The user's files are only read, in place. The box's disk gets an entry when
+ * the script changes it, so a big project costs nothing. `BorrowedFiles` makes a file system of this.
  */
 export class BorrowedFolder {
-  /** The way from `top` to the copy of the folder itself. */
-  static readonly way = ownNames.join('/');
-  /** The real path of that copy. */
-  readonly folder: string;
-  /** The user's files that have been copied. */
-  readonly copiedFiles: string[] = [];
-  /** The user's folder for each copied one. */
-  private readonly sources = new Map<string, string>();
-  /** The copy of a folder on the way, by the path that its real name gives it. */
-  private readonly aliases = new Map<string, string>();
-  /** Each path is copied only once, so a file that the script has removed stays away. */
-  private readonly fetched = new Set<string>();
-  /** The target of each copied symbolic link. It is an absolute path inside the copy, so a box can rely on it. */
-  private readonly links = new Map<string, string>();
-  /** The first entry that could not be copied, as on a full disk. The script would take it for missing. */
+  /** The way from `top` to the script's folder. Its names are fixed, so that no output has the real ones. */
+  readonly way: string;
+  /** The user's files that the script has named. */
+  readonly usedFiles = new Set<string>();
+  /** The first of the user's files that the script has named, and may not see. */
+  unseenFile: string | undefined;
+  /** The first file that could not be copied, as on a full disk. */
   failure: { readonly file: string; readonly error: SystemError } | undefined;
+  /** Until the script makes a link, no path needs a look at the box's disk. */
+  hasOwnLinks = false;
+  private readonly root: Spot;
+  /** The script's folder in the box. */
+  private readonly folder: string;
 
   /**
-   * @param top a real folder for the copy
-   * @param source an absolute path
-   * @param isHidden selects the names that the copy lacks
+   * @param host has the user's files
+   * @param boxFolder has no symbolic links yet
+   * @param top a new folder in `boxFolder`
    */
   constructor(
-    private readonly host: Pick<Host, 'files' | 'paths'>,
-    private readonly top: string,
-    source: string,
-    private readonly isHidden: (name: string) => boolean,
+    readonly host: Pick<Host, 'files' | 'paths'>,
+    readonly project: Project,
+    boxFolder: string,
+    top: string,
   ) {
     const { files, paths } = host;
-    this.folder = paths.join(top, ...ownNames);
+    const depth = relativePath(paths, project.top, project.folder).split(paths.sep).length;
+    const levels = Math.max(minLevels, depth);
+    const nameAt = (level: number) => (level === 0 ? 'here' : `up${level}`);
+    this.way = Array.from({ length: levels + 1 }, (_, at) => nameAt(levels - at)).join('/');
+    this.folder = paths.join(top, this.way);
     files.makeFolder(this.folder, { recursive: true });
-    for (let [copy, real] = [this.folder, source]; copy !== top; ) {
-      this.sources.set(copy, real);
-      this.fetched.add(copy);
-      const [parent, name] = [paths.dirname(copy), paths.basename(real)];
-      if (name !== '') this.aliases.set(paths.join(parent, name), copy);
-      [copy, real] = [parent, paths.dirname(real)];
+    this.root = { path: boxFolder, entry: ownFolder(), parent: undefined };
+    let entry: Entry = { ...ownFolder(), source: project.folder };
+    for (let level = 0; level < levels; level++) {
+      const way = { name: nameAt(level), realName: paths.basename(entry.source!) };
+      const source = paths.dirname(entry.source!);
+      entry = { ...ownFolder(), source, way, children: new Map([[way.name, entry]]) };
     }
+    this.put(this.find(paths.join(top, nameAt(levels)), 'link'), entry);
   }
 
-  /** Copies what a real path needs, and returns the path to use. */
-  fetch(path: string): string {
-    const { sep } = this.host.paths;
-    if (!path.startsWith(this.top + sep)) return path;
-    const names = path.slice(this.top.length + 1).split(sep);
-    return names.reduce(
-      (folder, name) => (name === '' ? folder + sep : this.fetchEntry(this.behindLink(folder), name)),
-      this.top,
-    );
-  }
-
-  /** Call it before a folder is listed, or with `isDeep` before it is moved. */
-  fetchContent(path: string, isDeep: boolean): void {
-    const folder = this.behindLink(this.host.paths.resolve(path));
-    for (const name of this.namesIn(folder)) {
-      const entry = this.fetchEntry(folder, name);
-      if (isDeep && !this.links.has(entry)) this.fetchContent(entry, isDeep);
+  /** @param wanted what counts if the last name is a symbolic link. @throws SystemError for a loop of links */
+  find(path: string, wanted: 'link' | 'target', hops = 0): Spot {
+    const { paths } = this.host;
+    if (!path.startsWith(this.root.path + paths.sep)) return { path, entry: undefined, parent: undefined };
+    if (hops > maxLinkHops) throw systemError('ELOOP', 'open');
+    const names = path
+      .slice(this.root.path.length)
+      .split(paths.sep)
+      .filter((name) => name !== '');
+    let spot = this.root;
+    for (const [at, name] of names.entries()) {
+      const folder = spot.path;
+      spot = this.step(spot, name);
+      const target = wanted === 'target' || at < names.length - 1 ? this.targetAt(spot) : undefined;
+      if (target !== undefined)
+        return this.find(paths.resolve(folder, target, ...names.slice(at + 1)), wanted, hops + 1);
     }
+    if (spot.entry?.kind === 'file') this.usedFiles.add(spot.entry.source!);
+    return spot;
   }
 
-  /** The user's file for the real path of its copy. Undefined if the script has made the file itself. */
+  /** The user's file for a path in the box. Undefined if the script has made the file itself. */
   sourceOf(path: string): string | undefined {
+    return unlessFailed(() => this.find(path, 'target').entry?.source);
+  }
+
+  /** The names that the box's disk lacks in a folder. */
+  uncopiedNames({ entry }: Spot): readonly string[] {
+    if (entry?.kind !== 'folder') return [];
+    const names = new Set([...this.namesIn(entry), ...entry.children.keys()]);
+    return [...names].filter((name) => name !== entry.way?.realName && this.childOf(entry, name)?.isCopied === false);
+  }
+
+  /** Puts an entry at a spot, or removes the one that is there. */
+  put({ parent, path }: Spot, entry: Entry | undefined): void {
+    if (!parent || (!parent.entry && !entry)) return;
+    const folder = parent.entry ?? ownFolder();
+    if (!parent.entry) this.put(parent, folder);
+    folder.children.set(this.host.paths.basename(path), entry);
+  }
+
+  private step(parent: Spot, typedName: string): Spot {
     const { paths } = this.host;
-    const copy = this.behindLink(this.fetch(path));
-    const folder = this.sources.get(paths.dirname(copy));
-    const source = folder === undefined ? undefined : paths.join(folder, paths.basename(copy));
-    return source !== undefined && this.copiedFiles.includes(source) ? source : undefined;
-  }
-
-  /** Call it when a folder is removed with its content. */
-  forget(path: string): void {
-    const { paths } = this.host;
-    const folder = paths.resolve(path) + paths.sep;
-    for (const copy of this.sources.keys()) if ((copy + paths.sep).startsWith(folder)) this.sources.delete(copy);
-  }
-
-  private namesIn(folder: string): readonly string[] {
-    const { files, paths } = this.host;
-    const source = this.sources.get(folder);
-    const names = source === undefined ? [] : (unlessFailed(() => files.list(source)) ?? []);
-    return names.filter((name) => !this.isHidden(name) && !this.aliases.has(paths.join(folder, name)));
-  }
-
-  private fetchEntry(folder: string, name: string): string {
-    const { files, paths } = this.host;
-    const path = paths.join(folder, name);
-    const source = this.sources.get(folder);
-    if (source === undefined || this.fetched.has(path) || this.isHidden(name)) return path;
-    const alias = this.aliases.get(path);
-    if (alias !== undefined) return alias;
-    this.fetched.add(path);
-    const real = paths.join(source, name);
-    // An entry that the user cannot read counts as missing.
-    const status = unlessFailed(() => files.statusIfExists(real));
-    const target = status && this.linkTargetOf(path, real);
-    const bytes = target === undefined && status?.isFile() ? unlessFailed(() => files.read(real)) : undefined;
-    try {
-      if (target !== undefined) {
-        files.makeLink(target, path);
-        this.links.set(path, target);
-      } else if (status?.isDirectory()) {
-        files.makeFolder(path);
-        this.sources.set(path, real);
-      } else if (bytes) {
-        files.write(path, bytes, { mode: (status!.mode & 0o777) | 0o600, ifExists: 'fail' });
-        this.copiedFiles.push(real);
-      }
-    } catch (error) {
-      this.failure ??= { file: real, error: error as SystemError };
-      unlessFailed(() => files.removeIfExists(path));
+    const folder = parent.entry;
+    if (folder?.kind !== 'folder') return { path: parent.path + paths.sep + typedName, entry: undefined, parent };
+    const listedName = this.spellingIn(folder, typedName);
+    const name = listedName === folder.way?.realName ? folder.way.name : listedName;
+    const entry = this.childOf(folder, name);
+    if (!entry && folder.names?.has(name) && !this.project.isOurs(name)) {
+      const source = paths.join(folder.source!, name);
+      const real = unlessFailed(() => this.host.files.realPath(source));
+      if (real !== undefined && !this.realPathIfSeen(source)) this.unseenFile ??= real;
     }
-    return path;
+    return { path: parent.path + paths.sep + name, entry, parent };
   }
 
-  /** Where the copy of a symbolic link leads. Undefined for another entry, and for a link that leaves the copy. */
-  private linkTargetOf(path: string, real: string): string | undefined {
+  /** macOS and Windows accept other spellings of a name. Only the listed one shows whether it is hidden. */
+  private spellingIn(folder: Entry, name: string): string {
     const { files, paths } = this.host;
-    // On Windows, a link needs a special right.
-    if (paths.sep !== '/' || !unlessFailed(() => files.entryIfExists(real)?.isSymbolicLink())) return undefined;
-    const way = relativePath(paths, files.realPath(paths.dirname(real)), files.realPath(real));
-    const target = paths.resolve(paths.dirname(path), way);
-    const copy = target.startsWith(this.top + paths.sep) ? this.fetch(target) : undefined;
-    // Inside a folder that is the copy of a link, the same way may lead to another file.
-    const source = copy === undefined ? undefined : (this.sources.get(copy) ?? this.sourceOf(copy));
-    return source !== undefined && files.realPath(source) === files.realPath(real) ? copy : undefined;
+    if (folder.source === undefined || folder.children.has(name) || this.namesIn(folder).has(name)) return name;
+    if (!files.exists(paths.join(folder.source, name))) return name;
+    const folded = (text: string) => text.normalize().toLowerCase();
+    return [...this.namesIn(folder)].find((each) => folded(each) === folded(name)) ?? name;
   }
 
-  /** The folder to which a copied link leads, unless the script has replaced the link. */
-  private behindLink(path: string): string {
-    const target = this.links.get(path);
-    return target !== undefined && unlessFailed(() => this.host.files.readLink(path)) === target ? target : path;
+  private namesIn(folder: Entry): ReadonlySet<string> {
+    const { source } = folder;
+    folder.names ??= new Set(source === undefined ? [] : unlessFailed(() => this.host.files.list(source)));
+    return folder.names;
+  }
+
+  private childOf(folder: Entry, name: string): Entry | undefined {
+    if (!folder.children.has(name) && this.namesIn(folder).has(name))
+      folder.children.set(name, this.entryFor(this.host.paths.join(folder.source!, name)));
+    return folder.children.get(name);
+  }
+
+  /** Undefined for what the script may not see, and for a device, a pipe or a socket. */
+  private entryFor(source: string): Entry | undefined {
+    const { files, paths } = this.host;
+    const status = this.project.includes(source) ? unlessFailed(() => files.entryIfExists(source)) : undefined;
+    const facts = { source, isCopied: false, children: new Map() };
+    if (status?.isFile()) return { ...facts, kind: 'file' };
+    if (status?.isDirectory()) return { ...facts, kind: 'folder' };
+    const target = status?.isSymbolicLink() ? this.realPathIfSeen(source) : undefined;
+    if (target === undefined) return undefined;
+    return {
+      ...facts,
+      kind: 'link',
+      target: paths.join(this.folder, relativePath(paths, this.project.folder, target)),
+    };
+  }
+
+  private realPathIfSeen(source: string): string | undefined {
+    const real = this.project.includes(source) ? unlessFailed(() => this.host.files.realPath(source)) : undefined;
+    return real !== undefined && this.project.includes(real) ? real : undefined;
+  }
+
+  private targetAt({ path, entry }: Spot): string | undefined {
+    if (entry || !this.hasOwnLinks) return entry?.target;
+    const { files } = this.host;
+    return unlessFailed(() => (files.entryIfExists(path)?.isSymbolicLink() ? files.readLink(path) : undefined));
   }
 }

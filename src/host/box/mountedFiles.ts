@@ -8,7 +8,9 @@ import type { Mounts } from './mounts';
  * The files of a simulated computer. No result and no error has a real path.
  * @param release gets each real path that is about to be changed or listed, so that an open file there can be closed
  */
-export function mountedFiles({ files, paths }: Host, mounts: Mounts, release?: (real: string) => void): FileSystem {
+export function mountedFiles(outer: Host, mounts: Mounts, release?: (real: string) => void): FileSystem {
+  const { paths } = outer;
+  const files = mounts.layout.borrowed ?? outer.files;
   const at =
     (use: Parameters<Mounts['real']>[1]) =>
     <T>(path: string, action: (real: string) => T): T => {
@@ -22,7 +24,6 @@ export function mountedFiles({ files, paths }: Host, mounts: Mounts, release?: (
       }
     };
   const [reading, writing, making] = [at('read'), at('write'), at('make')];
-  const { borrowed } = mounts.layout;
   return {
     canRemoveOpenFiles: files.canRemoveOpenFiles,
     showsTrueModes: false,
@@ -40,18 +41,13 @@ export function mountedFiles({ files, paths }: Host, mounts: Mounts, release?: (
     open: (path, purpose, mode) =>
       (purpose === 'read' ? reading : writing)(path, (real) => files.open(real, purpose, mode)),
     copy: (from, to) => reading(from, (source) => writing(to, (target) => files.copy(source, target))),
-    rename: (from, to) =>
-      writing(from, (source) => {
-        borrowed?.fetchContent(source, /* isDeep */ true);
-        writing(to, (target) => files.rename(source, target));
-      }),
+    rename: (from, to) => writing(from, (source) => writing(to, (target) => files.rename(source, target))),
     placeNew: (from, to) => writing(from, (source) => writing(to, (target) => files.placeNew(source, target))),
     remove: (path) => writing(path, (real) => files.remove(real)),
     removeIfExists: (path) => writing(path, (real) => files.removeIfExists(real)),
     list: (folder, options) => {
       const names = reading(folder, (real) => {
         release?.(real);
-        borrowed?.fetchContent(real, /* isDeep */ options !== undefined);
         return files.list(real, options);
       });
       return names.map((name) => name.replaceAll(paths.sep, '/')).sort();
@@ -67,16 +63,8 @@ export function mountedFiles({ files, paths }: Host, mounts: Mounts, release?: (
         return path;
       }
     },
-    removeEmptyFolder: (path) =>
-      writing(path, (real) => {
-        borrowed?.fetchContent(real, /* isDeep */ false);
-        files.removeEmptyFolder(real);
-      }),
-    removeTree: (path) =>
-      writing(path, (real) => {
-        borrowed?.forget(real);
-        files.removeTree(real);
-      }),
+    removeEmptyFolder: (path) => writing(path, (real) => files.removeEmptyFolder(real)),
+    removeTree: (path) => writing(path, (real) => files.removeTree(real)),
     watch: (folder, onChange, onError) => reading(folder, (real) => files.watch(real, onChange, onError)),
     makeLink: (target, path) =>
       writing(path, (link) => {
@@ -89,7 +77,8 @@ export function mountedFiles({ files, paths }: Host, mounts: Mounts, release?: (
   };
 }
 
-export function mountedDatabases({ databases }: Host, mounts: Mounts): Databases {
+export function mountedDatabases(outer: Host, mounts: Mounts): Databases {
+  const databases = mounts.layout.borrowed?.databasesOf(outer.databases) ?? outer.databases;
   return {
     ...(databases.isWaitingUseless && { isWaitingUseless: true }),
     open: (path, options) => databases.open(mounts.real(path, 'write'), options),

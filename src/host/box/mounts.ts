@@ -1,8 +1,8 @@
 import type { Host } from '../host';
 import { posixPaths } from '../memory/posixPaths';
 import { systemError } from '../memory/systemError';
-import type { BorrowedFolder } from './borrowedFolder';
-import { packageData } from './reach';
+import type { BorrowedFiles } from './borrowedFiles';
+import { isIn, packageData } from './reach';
 
 /** Where the files of a simulated computer really are. */
 export interface Layout {
@@ -12,8 +12,8 @@ export interface Layout {
   readonly mounts: Readonly<Record<string, string>>;
   /** A path outside the script's own folders is only missing. Otherwise a box refuses it as one of the user's. */
   readonly hidesUsersPaths?: true;
-  /** It lies in one of the real folders. */
-  readonly borrowed?: BorrowedFolder | undefined;
+  /** They replace the outer host's files, and add a user's project to one of the real folders. */
+  readonly borrowed?: BorrowedFiles | undefined;
 }
 
 interface Mount {
@@ -21,9 +21,6 @@ interface Mount {
   readonly real: string;
   readonly isReadOnly?: true;
 }
-
-const isIn = (path: string, folder: string, sep: string): boolean =>
-  path === folder || path.startsWith(folder.endsWith(sep) ? folder : folder + sep);
 
 /** Converts between the paths of a simulated computer, which are the same on every system, and the real ones. */
 export class Mounts {
@@ -60,7 +57,7 @@ export class Mounts {
     const usersPath = isRefused ? this.usersPath(absolute, mount) : undefined;
     // A final slash keeps its error for a file.
     const real = paths.join(mount.real, absolute.slice(mount.shown.length), path.endsWith('/') ? '/' : '');
-    return usersPath ?? this.layout.borrowed?.fetch(real) ?? real;
+    return usersPath ?? real;
   }
 
   /** Whether the path is a folder on the way to a mount. It need not exist. */

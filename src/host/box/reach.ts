@@ -18,6 +18,10 @@ export type Area = 'own' | 'lent' | 'top' | 'package' | 'outside';
 /** What the commands of kafka-lab read from their package. A checkout has more, such as its user's clusters. */
 export const packageData = ['fixtures', 'docs', 'package.json', 'dist/jq.wasm', 'dist/page.js', 'dist/page.css'];
 
+/** Whether a path is the folder itself, or below it. */
+export const isIn = (path: string, folder: string, sep: string): boolean =>
+  path === folder || path.startsWith(folder.endsWith(sep) ? folder : folder + sep);
+
 /** Decides which paths a box can reach. It never touches a file outside. */
 export class Reach {
   private readonly readable: readonly string[];

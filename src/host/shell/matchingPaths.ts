@@ -3,6 +3,7 @@ import { unlessFailed } from '../../base/unlessFailed';
 import type { Context } from './context';
 import { Unsupported } from './errors';
 import { hostPath } from './shellPaths';
+import { withinTimeLimit } from './timeLimit';
 import { VisibleFiles } from './visibleFiles';
 
 /** The sorted paths that match a pattern; undefined if it has no wildcard. */
@@ -14,8 +15,11 @@ export function matchingPaths(context: Context, pattern: string, matchesOnDisks:
   if (state.variables.get('GLOBIGNORE')) throw new Unsupported('a pattern with GLOBIGNORE');
   const files = matchesOnDisks ? new VisibleFiles(context) : state.system.files;
   const namesIn = (path: string) => unlessFailed(() => files.list(hostPath(state, path))) ?? [];
-  return candidatePaths(pattern, namesIn, state.options.has('dotglob')).filter((path) => {
-    const found = hostPath(state, path);
-    return files.exists(found) && (!path.endsWith('/') || files.status(found).isDirectory());
-  });
+  const match = () =>
+    candidatePaths(pattern, namesIn, state.options.has('dotglob')).filter((path) => {
+      const found = hostPath(state, path);
+      return files.exists(found) && (!path.endsWith('/') || files.status(found).isDirectory());
+    });
+  // Each further level of wildcards multiplies the folders to read.
+  return pattern.split('/').filter(hasWildcard).length > 2 ? withinTimeLimit(match) : match();
 }

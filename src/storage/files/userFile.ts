@@ -74,7 +74,7 @@ export function* piecesOfFile(path: string): Iterable<Uint8Array> {
 }
 
 /** Follows symbolic links, also one whose target does not exist yet. */
-function targetOf(path: string): string {
+export function targetOf(path: string): string {
   if (!fileSystem().entryIfExists(path)?.isSymbolicLink()) return path;
   const target = fileSystem().readLink(path);
   return targetOf(currentHost().paths.isAbsolute(target) ? target : beside(path, target));

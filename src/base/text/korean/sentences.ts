@@ -48,6 +48,7 @@ import { slipSentences } from './slips';
 import { statusSentences } from './status';
 import { storySentences } from './story';
 import { terminalSentences } from './terminal';
+import { testReportSentences } from './testReport';
 import { toleranceSentences } from './tolerance';
 import { toolLimitSentences } from './toolLimits';
 import { toolReasonSentences } from './toolReasons';
@@ -105,6 +106,7 @@ export const korean = {
   ...fileErrorSentences,
   ...repairSentences,
   ...scriptSentences,
+  ...testReportSentences,
   ...recordedLabSentences,
   ...serverSentences,
   ...accidentSentences,

@@ -1,4 +1,4 @@
-import type { BorrowedFolder } from '../../../host/box/borrowedFolder';
+import type { BorrowedFiles } from '../../../host/box/borrowedFiles';
 import { SimulatedComputer } from '../../../host/box/computer';
 import { readFileFromDisk } from '../../../host/files/wholeText';
 import { currentHost, fileSystem } from '../../../host/host';
@@ -22,7 +22,7 @@ export const clusterVariables = {
 export const rootFolderIn = (folder: string): string => join(folder, 'files');
 
 /** The computer of `cluster.shell` and `kafka-lab test`. @param folder the cluster's temporary folder */
-export function testComputer(folder: string, keptFile: KeptFile, borrowed?: BorrowedFolder): SimulatedComputer {
+export function testComputer(folder: string, keptFile: KeptFile, borrowed?: BorrowedFiles): SimulatedComputer {
   const mounts = {
     '/': rootFolderIn(folder),
     [clusterVariables.KAFKA_LAB_HOME]: join(folder, homeFolderName),

@@ -5,6 +5,7 @@ import { pathToOpen } from '../../../host/process/commandState';
 import { bytesOf, textOf } from '../../../host/shell/rawBytes';
 import { fileBytes } from '../../common/command/arguments/fileBytes';
 import { withLineEnd } from '../../course/labs/running/runBlocks';
+import { refuseLinkOutOfProject } from './scriptProject';
 
 /** What a script should print, and the errors that it may have. */
 export interface Golden {
@@ -30,6 +31,7 @@ const withPlainEnds = (text: string): string =>
 
 /** Undefined if there is no such file. @throws CliRefusal */
 export function readGolden(path: string): Golden | undefined {
+  refuseLinkOutOfProject(path);
   if (!fileSystem().exists(pathToOpen(path))) return undefined;
   const bytes = fileBytes(path);
   const isUtf16 = ['255,254', '254,255'].includes(bytes.subarray(0, 2).join());

@@ -1,8 +1,10 @@
 import { cannotRun } from '../../../base/text/commandResult';
+import type { Phrase } from '../../../base/text/phrase';
+import { BorrowedFiles } from '../../../host/box/borrowedFiles';
 import { BorrowedFolder } from '../../../host/box/borrowedFolder';
 import { Box, needPhrase } from '../../../host/box/box';
 import { relativePath } from '../../../host/files/relativePath';
-import { currentHost } from '../../../host/host';
+import { currentHost, fileSystem } from '../../../host/host';
 import { join } from '../../../host/paths';
 import { withVariables } from '../../../host/process/commandState';
 import { optionsInFirstLine, runSourced } from '../../../host/shell/commands/scripts';
@@ -10,7 +12,6 @@ import type { Context } from '../../../host/shell/context';
 import { shellPath } from '../../../host/shell/shellPaths';
 import { Output, shortErrorMessage } from '../../../host/terminal/output';
 import { capturingStreams } from '../../../host/terminal/streams';
-import { homeFolderName } from '../../../storage/locations/clusterPaths';
 import { shellAdvice } from '../../common/command/scripts/setUpAdvice';
 import { choiceVariables } from '../../common/command/scripts/testedScript';
 import { mayReplaceFile } from '../api/arguments';
@@ -19,6 +20,7 @@ import { rootFolderIn, testComputer } from '../api/testComputer';
 import { inCluster, type RunCall, runInTestShell, testShell } from '../api/testScript';
 import { currentClusterProblem } from './clusterProblem';
 import { ScriptOutput } from './scriptOutput';
+import { pathFromFolder, projectOf } from './scriptProject';
 import { limitFailure, type ScriptShell, type SetUp } from './scriptRun';
 import { ShellWatcher } from './shellWatcher';
 import { Verdict } from './verdict';
@@ -26,14 +28,17 @@ import { Verdict } from './verdict';
 /** The name of the folder below `/` in which a script finds the user's files. */
 const borrowedTop = 'test';
 
-/** Runs a script in a box, with a private copy of its folder. It reaches no program, socket or file of the user. */
+/** Runs a script in a box. It reads its project, but changes none of it, and reaches no program or socket. */
 export const inBuiltInShell: ScriptShell = async (context, script, { scratch, keptFile }) => {
   const host = currentHost();
-  const isHidden = (name: string) => name === homeFolderName;
   const top = join(rootFolderIn(scratch), borrowedTop);
-  const borrowed = script.folder === undefined ? undefined : new BorrowedFolder(host, top, script.folder, isHidden);
+  const project = script.folder === undefined ? undefined : projectOf(script.folder);
+  const borrowed = project && new BorrowedFolder(host, project, scratch, top);
+  const asNamed = (path: string) => pathFromFolder(project!, script.folder!, path);
   const box = new Box(scratch);
-  const computer = box.run(() => testComputer(scratch, keptFile, borrowed));
+  const computer = box.run(() =>
+    testComputer(scratch, keptFile, borrowed && new BorrowedFiles(fileSystem(), borrowed)),
+  );
   const verdict = new Verdict(script.setUp !== undefined);
   const limit = new ScriptLimit(script.limitMs);
   const [printed, printedBySetUp] = [new ScriptOutput(), new ScriptOutput()];
@@ -46,8 +51,9 @@ export const inBuiltInShell: ScriptShell = async (context, script, { scratch, ke
     language: script.language,
     clusterProblem: () => inCluster((invocation) => currentClusterProblem({ invocation, output })),
     usersFileOf: (path) => {
-      const absolute = borrowed?.sourceOf(computer.mounts.real(path));
-      if (absolute === undefined) return undefined;
+      const source = borrowed?.sourceOf(computer.mounts.real(path));
+      if (source === undefined) return undefined;
+      const absolute = asNamed(source);
       const { paths } = host;
       return {
         absolute,
@@ -75,7 +81,7 @@ export const inBuiltInShell: ScriptShell = async (context, script, { scratch, ke
   const setUp = script.setUp && setUpIn(script.setUp, watcher, verdict, printedBySetUp, script.folder!);
   keptFile.keep();
   const exitCode = await computer.run((invocation) => {
-    const folder = borrowed && `/${borrowedTop}/${BorrowedFolder.way}`;
+    const folder = borrowed && `/${borrowedTop}/${borrowed.way}`;
     const streams = { ...capturingStreams(new Uint8Array(), () => undefined), output, language: 'en' };
     const session = testShell(runCall, { invocation, output }, { folder, watcher });
     return runInTestShell(invocation, session, { ...script, args: script.args ?? [], setUp }, streams, limit);
@@ -91,11 +97,24 @@ export const inBuiltInShell: ScriptShell = async (context, script, { scratch, ke
     verdict,
     output: verdict.isInSetUp ? printedBySetUp : printed,
     notes: watcher.notes,
-    notesForFailure: watcher.notesForFailure,
-    usedFiles: borrowed?.copiedFiles ?? [],
+    notesForFailure: [...notesOnUnseen(borrowed), ...watcher.notesForFailure],
+    usedFiles: [...(borrowed?.usedFiles ?? [])].map(asNamed),
     sourcedFiles: [...watcher.sourcedFiles],
   };
 };
+
+/** The user's computer has the file, so its absence needs a reason. */
+function notesOnUnseen(borrowed: BorrowedFolder | undefined): readonly Phrase[] {
+  if (borrowed?.unseenFile === undefined) return [];
+  const { unseenFile, project } = borrowed;
+  return [
+    [
+      'Note: the script cannot see {0}. It sees only its project {1}, without .git and the hidden files of home.',
+      unseenFile,
+      project.top,
+    ],
+  ];
+}
 
 /** The options of `set` that a set-up does not pass on, because they would change what the script does. */
 const ownOptions = ['errexit', 'nounset', 'pipefail', 'xtrace'];

@@ -2,6 +2,7 @@ import { countPhrase } from '../../../base/text/phrase';
 import type { CliContext } from '../../common/command/context';
 import { conditionAdvice } from '../../common/command/scripts/setUpAdvice';
 import { compareFile } from '../../course/labs/commands/run';
+import { refuseLinkOutOfProject } from './scriptProject';
 import type { PendingResult } from './testResult';
 
 /** Runs the console blocks of a file as `lab run` does. The file is its own golden file. */
@@ -10,6 +11,7 @@ export async function testMarkdown(
   path: string,
   { update, isInBash }: { readonly update: boolean; readonly isInBash: boolean },
 ): Promise<PendingResult> {
+  if (update) refuseLinkOutOfProject(path);
   const { differences, isUpdated } = await compareFile(context, path, { update, shell: isInBash });
   const result = { path, golden: path, isUpdated, isInBash, runs: 1, clusterMs: 0 };
   const placeOf = ({ line, profile, command }: (typeof differences)[number]) => ({

@@ -2,7 +2,6 @@ import type { FileContent, FsStat, IFileSystem } from 'just-bash/browser';
 import { toBytes, toText } from '../../../base/bytes';
 import { useAndClose } from '../../../base/useAndClose';
 import type { FileStatus } from '../../interfaces/files';
-import type { ShellSystem } from '../../interfaces/shell';
 import type { Context } from '../context';
 import { hostPath, rootedPath } from '../shellPaths';
 import { VisibleFiles } from '../visibleFiles';
@@ -32,8 +31,20 @@ function statOf(status: FileStatus, dateOf: (timeMs: number) => Date): FsStat {
   return { ...kind, mode: mode & 0o7777, size, mtime: dateOf(mtimeMs), ...(ino !== 0 && { dev, ino }) };
 }
 
-function copyTree(system: ShellSystem, visible: VisibleFiles, from: string, to: string): void {
-  const { files, paths } = system;
+/** Lets a time limit and Ctrl-C end a long search. `find` asks for many files at once, but a task has only one wait. */
+function sharedBreaks({ task }: Context): () => Promise<void> {
+  let running: Promise<void> | undefined;
+  return () => {
+    running ??= task.takeBreak().finally(() => {
+      running = undefined;
+    });
+    return running;
+  };
+}
+
+async function copyTree(context: Context, visible: VisibleFiles, from: string, to: string): Promise<void> {
+  const { files, paths } = context.state.system;
+  await context.task.takeBreak();
   if (!visible.status(from).isDirectory()) {
     if (files.exists(from)) files.copy(from, to);
     else files.write(to, visible.read(from));
@@ -44,7 +55,7 @@ function copyTree(system: ShellSystem, visible: VisibleFiles, from: string, to: 
   for (const name of names) {
     const [source, target] = [paths.join(from, name), paths.join(to, name)];
     if (files.entryIfExists(source)?.isSymbolicLink()) files.makeLink(files.readLink(source), target);
-    else copyTree(system, visible, source, target);
+    else await copyTree(context, visible, source, target);
   }
 }
 
@@ -70,6 +81,8 @@ export function programFiles(
     const bytes = typeof content === 'string' ? toBytes(content, encodingOf(option)) : content;
     if (!isDevice(path)) files.write(at(path), bytes, append ? { ifExists: 'append' } : {});
   };
+  const takeBreak = sharedBreaks(context);
+  const afterBreak = <T>(ask: () => T) => takeBreak().then(ask);
   return {
     resolvePath: (base, path) =>
       isDevice(path) ? path : rootedPath(system, hostPath({ system, folder: at(base) }, path)),
@@ -78,10 +91,10 @@ export function programFiles(
     writeFile: async (path, content, option) => write(path, content, option, false),
     appendFile: async (path, content, option) => write(path, content, option, true),
     exists: async (path) => isDevice(path) || visible.exists(at(path)),
-    stat: async (path) => (isDevice(path) ? deviceStatus : statOf(visible.status(at(path)), dateOf)),
-    lstat: async (path) => (isDevice(path) ? deviceStatus : statOf(entry(path), dateOf)),
+    stat: (path) => afterBreak(() => (isDevice(path) ? deviceStatus : statOf(visible.status(at(path)), dateOf))),
+    lstat: (path) => afterBreak(() => (isDevice(path) ? deviceStatus : statOf(entry(path), dateOf))),
     mkdir: async (path, options) => files.makeFolder(at(path), options?.recursive ? { recursive: true } : {}),
-    readdir: async (path) => visible.list(at(path)).toSorted(),
+    readdir: (path) => afterBreak(() => visible.list(at(path)).toSorted()),
     rm: async (path, options) => {
       if (options?.force && !files.entryIfExists(at(path))) return;
       if (!entry(path).isDirectory()) files.remove(at(path));
@@ -89,7 +102,7 @@ export function programFiles(
       else files.removeEmptyFolder(at(path));
     },
     cp: async (from, to) =>
-      isDevice(from) ? files.write(at(to), read(from)) : copyTree(system, visible, at(from), at(to)),
+      isDevice(from) ? files.write(at(to), read(from)) : copyTree(context, visible, at(from), at(to)),
     mv: async (from, to) => files.rename(at(from), at(to)),
     chmod: async (path, mode) => useAndClose(files.open(at(path), 'read'), (file) => file.setMode(mode)),
     symlink: async (target, path) => files.makeLink(target, at(path)),

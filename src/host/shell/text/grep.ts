@@ -85,22 +85,27 @@ function patternOf(sources: readonly string[], { options }: Arguments): Pattern 
 }
 
 /** The files below the operands, without those that an option leaves out. */
-function filesBelow(context: Context, names: readonly string[], { valuesOf }: Arguments): string[] {
+async function filesBelow(context: Context, names: readonly string[], { valuesOf }: Arguments): Promise<string[]> {
   const visible = new VisibleFiles(context);
   const wildcards = (glob: string) =>
     glob.replace(/[.+^$(){}|]/g, '\\$&').replace(/[*?]/g, (mark) => (mark === '*' ? '.*' : '.'));
   const isIn = (option: string, name: string) =>
     valuesOf(option).some((glob) => new RegExp(`(?:^|/)${wildcards(glob).replace('[!', '[^')}$`).test(name));
-  const walk = (name: string): string[] => {
+  const found: string[] = [];
+  const walk = async (name: string): Promise<void> => {
+    await context.task.takeBreak();
     const path = hostPath(context.state, name || '.');
-    if (!visible.exists(path) || !visible.status(path).isDirectory())
-      return isIn('exclude', name) || (valuesOf('include').length > 0 && !isIn('include', name)) ? [] : [name];
+    if (!visible.exists(path) || !visible.status(path).isDirectory()) {
+      if (!isIn('exclude', name) && (valuesOf('include').length === 0 || isIn('include', name))) found.push(name);
+      return;
+    }
     const entries = isIn('exclude-dir', name) ? [] : onFile(name, () => visible.list(path)).toSorted();
     const { files, paths } = context.state.system;
     const isLink = (entry: string) => files.entryIfExists(paths.join(path, entry))?.isSymbolicLink();
-    return entries.flatMap((entry) => (isLink(entry) ? [] : walk(name.replace(/(?<=[^/])$/, '/') + entry)));
+    for (const entry of entries) if (!isLink(entry)) await walk(name.replace(/(?<=[^/])$/, '/') + entry);
   };
-  return (names.length > 0 ? names : ['']).flatMap(walk);
+  for (const name of names.length > 0 ? names : ['']) await walk(name);
+  return found;
 }
 
 /** Searches files one after the other. */
@@ -199,7 +204,7 @@ export const grep: Command = async (context, args) => {
     texts.flatMap((text) => text.split('\n')),
     given,
   );
-  const files = options.has('r') || options.has('R') ? filesBelow(context, names, given) : orInput(names);
+  const files = options.has('r') || options.has('R') ? await filesBelow(context, names, given) : orInput(names);
   const hasSeveral = names.length > 1 || files[0] !== orInput(names)[0];
   const search = new Search(context, pattern, given, options.has('H') || (hasSeveral && !options.has('h')));
   let [isFound, hasFailed] = [false, false];
