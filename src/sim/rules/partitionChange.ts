@@ -8,6 +8,28 @@ import type { PartitionChangeRecord } from '../model/records';
 import { asRequested, electInKraft, type IsOnline, type KraftElection, type LeaderAndIsrChange } from './election';
 import { elrReasons, nextElr, nextLastKnownElr } from './isr';
 
+/** A record while it is built. One turn can create very many, and V8 is slow to spread their fields into an object. */
+type UnfinishedRecord = { -readonly [Field in keyof PartitionChangeRecord]?: PartitionChangeRecord[Field] };
+
+/** The fields that `beginRecord` sets. */
+const namingFieldCount = 3;
+
+function beginRecord({ topicId, partition }: Partition): UnfinishedRecord {
+  return { type: 'PartitionChangeRecord', topicId, partitionId: partition };
+}
+
+function withEpochs(
+  record: UnfinishedRecord,
+  before: Partition,
+  leaderEpoch: number,
+  controllerEpoch: number,
+): PartitionChangeRecord {
+  record.leaderEpoch = leaderEpoch;
+  record.partitionEpoch = before.partitionEpoch + 1;
+  record.controllerEpoch = controllerEpoch;
+  return record as PartitionChangeRecord;
+}
+
 // ZooKeeper
 
 /**
@@ -21,21 +43,13 @@ export function changeByZooKeeperController(
   hasRecoveryState: boolean,
   reasons: readonly Reason[] = [],
 ): PartitionChangeRecord {
-  const fields: ChangedFields = {};
-  if (leader !== undefined) fields.leader = leader;
-  if (isr) fields.isr = isr;
-  if (unclean) fields.unclean = true;
-  if (unclean && hasRecoveryState) fields.recovering = true;
-  if (reasons.length > 0) fields.reasons = reasons;
-  return {
-    type: 'PartitionChangeRecord',
-    topicId: partition.topicId,
-    partitionId: partition.partition,
-    ...fields,
-    leaderEpoch: partition.leaderEpoch + 1,
-    partitionEpoch: partition.partitionEpoch + 1,
-    controllerEpoch,
-  };
+  const record = beginRecord(partition);
+  if (leader !== undefined) record.leader = leader;
+  if (isr) record.isr = isr;
+  if (unclean) record.unclean = true;
+  if (unclean && hasRecoveryState) record.recovering = true;
+  if (reasons.length > 0) record.reasons = reasons;
+  return withEpochs(record, partition, partition.leaderEpoch + 1, controllerEpoch);
 }
 
 /** ZooKeeper: a leader changes its ISR. The leader epoch stays, and the leader's recovery ends. */
@@ -45,17 +59,11 @@ export function changeByZooKeeperLeader(
   controllerEpoch: number,
   reasons: readonly Reason[] = [],
 ): PartitionChangeRecord {
-  return {
-    type: 'PartitionChangeRecord',
-    topicId: partition.topicId,
-    partitionId: partition.partition,
-    isr,
-    ...(partition.recovering && { recovering: false }),
-    leaderEpoch: partition.leaderEpoch,
-    partitionEpoch: partition.partitionEpoch + 1,
-    controllerEpoch,
-    ...(reasons.length > 0 && { reasons }),
-  };
+  const record = beginRecord(partition);
+  record.isr = isr;
+  if (partition.recovering) record.recovering = false;
+  if (reasons.length > 0) record.reasons = reasons;
+  return withEpochs(record, partition, partition.leaderEpoch, controllerEpoch);
 }
 
 // KRaft
@@ -148,17 +156,17 @@ export function changeInKraft(
   if (leader === undefined && shrinks && rules.shrinkStartsEpoch) leader = partition.leader;
   const newLastKnownElr = rules.hasElr ? nextLastKnownElr(partition, leader) : [];
 
-  const fields: ChangedFields = {};
-  if (newIsr) fields.isr = newIsr;
-  if (leader !== undefined) fields.leader = leader;
-  if (!sameItems(plan.replicas, partition.replicas)) fields.replicas = plan.replicas;
-  if (!sameItems(plan.adding, partition.addingReplicas)) fields.addingReplicas = plan.adding;
-  if (!sameItems(plan.removing, partition.removingReplicas)) fields.removingReplicas = plan.removing;
-  if (!sameItems(elr, partition.elr)) fields.elr = elr;
-  if (!sameItems(newLastKnownElr, partition.lastKnownElr)) fields.lastKnownElr = newLastKnownElr;
-  if (recovering !== undefined && recovering !== partition.recovering) fields.recovering = recovering;
-  if (elected.unclean) fields.unclean = true;
-  if (Object.keys(fields).length === 0) return undefined;
+  const record = beginRecord(partition);
+  if (newIsr) record.isr = newIsr;
+  if (leader !== undefined) record.leader = leader;
+  if (!sameItems(plan.replicas, partition.replicas)) record.replicas = plan.replicas;
+  if (!sameItems(plan.adding, partition.addingReplicas)) record.addingReplicas = plan.adding;
+  if (!sameItems(plan.removing, partition.removingReplicas)) record.removingReplicas = plan.removing;
+  if (!sameItems(elr, partition.elr)) record.elr = elr;
+  if (!sameItems(newLastKnownElr, partition.lastKnownElr)) record.lastKnownElr = newLastKnownElr;
+  if (recovering !== undefined && recovering !== partition.recovering) record.recovering = recovering;
+  if (elected.unclean) record.unclean = true;
+  if (Object.keys(record).length === namingFieldCount) return undefined;
 
   // Most changes have only the caller's reasons. They share that list, which saves time and space in a large cluster.
   let reasons = target.reasons ?? noReasons;
@@ -171,32 +179,16 @@ export function changeInKraft(
     reasons = [...reasons, { kind: 'reassigned', brokers: requested.isr.filter((id) => !plan.isr.includes(id)) }];
   }
   // An unclean election replaces both lists, so its reason covers them.
-  if (fields.elr && !uncleanIsr) {
+  if (record.elr && !uncleanIsr) {
     reasons = rules.hasElr
       ? [...reasons, ...elrReasons(partition, { isr, elr }, target.uncleanShutdownReplicas ?? [], rules.minIsr)]
       : [...reasons, { kind: 'elr-disabled', brokers: partition.elr }];
   }
-  if (reasons.length > 0) fields.reasons = reasons;
-  return {
-    type: 'PartitionChangeRecord',
-    topicId: partition.topicId,
-    partitionId: partition.partition,
-    ...fields,
-    leaderEpoch: partition.leaderEpoch + (leader === undefined ? 0 : 1),
-    partitionEpoch: partition.partitionEpoch + 1,
-    controllerEpoch: rules.controllerEpoch,
-  };
+  if (reasons.length > 0) record.reasons = reasons;
+  return withEpochs(record, partition, partition.leaderEpoch + (leader === undefined ? 0 : 1), rules.controllerEpoch);
 }
 
 const noReasons: readonly Reason[] = [];
-
-/** The fields of a change while it is built. They are mutable for speed: one turn can create many changes. */
-type ChangedFields = {
-  -readonly [K in keyof Omit<
-    PartitionChangeRecord,
-    'type' | 'topicId' | 'partitionId' | 'leaderEpoch' | 'partitionEpoch' | 'controllerEpoch'
-  >]: PartitionChangeRecord[K];
-};
 
 interface Assignment {
   readonly isr: readonly number[];
