@@ -75,7 +75,7 @@ async function runOnCluster(
     session.finishSlice();
     const text = labOutput ? labOutput.textFor(stream, line) : line;
     if (text === undefined) return;
-    problems.lastLine = line;
+    problems.noteLine(stream, line);
     watcher?.noteLine(stream, line);
     output.write(stream, text + end);
   };

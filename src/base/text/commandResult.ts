@@ -7,10 +7,11 @@ import type { Phrase } from './phrase';
 /** Why a command has not done its job, or a part of it. */
 export interface Problem {
   /**
-   * A golden file can expect only an 'error'. A script can handle that, a 'failed-assert', and the 'missing-input' of
-   * a program such as cat. An 'unknown-option' is the usual way in which one of Kafka's tools cannot run.
+   * A golden file can expect only an 'error'. A script can handle that, a 'failed-assert', the 'missing-input' of
+   * a program such as cat, and an 'unwanted-success' after `!`. An 'unknown-option' is the usual way in which one of
+   * Kafka's tools cannot run.
    */
-  readonly severity: 'error' | 'failed-assert' | 'missing-input' | 'unknown-option' | 'cannot-run';
+  readonly severity: 'error' | 'failed-assert' | 'missing-input' | 'unwanted-success' | 'unknown-option' | 'cannot-run';
   /** Golden files list it, so it must not depend on names, times or seeds. Example: TopicExistsException. */
   readonly kind: string;
   readonly message: Phrase;
@@ -35,6 +36,8 @@ export interface CommandResult {
    * client retries, and a consumer logs the end of its --timeout-ms as an error.
    */
   readonly printedError?: string | undefined;
+  /** The streams on which a tool has printed its errors. */
+  readonly errorStreams?: readonly (1 | 2)[] | undefined;
   /** The number of records that a consumer has printed. */
   readonly recordCount?: number | undefined;
   /** The results of the tools that have run inside the command, as in `docker exec`. */
@@ -69,6 +72,7 @@ export class ResultNotes implements KnownResult {
   readonly inner: CommandResult[] = [];
   exception: JavaException | undefined;
   printedError: string | undefined;
+  errorStreams: readonly (1 | 2)[] | undefined;
   recordCount = 0;
   hint: string | undefined;
   /** The last file that the command has tried to read, and could not. */
@@ -87,10 +91,11 @@ export class ResultNotes implements KnownResult {
   }
 
   /** Takes over the result of a command that has done this one's job, and returns its exit code. */
-  adopt({ exitCode, problems, exception, printedError, recordCount = 0 }: CommandResult): number {
+  adopt({ exitCode, problems, exception, printedError, errorStreams, recordCount = 0 }: CommandResult): number {
     for (const problem of problems) this.report(problem);
     this.exception = exception;
     this.printedError = printedError;
+    this.errorStreams = errorStreams;
     this.recordCount += recordCount;
     return exitCode;
   }
@@ -102,8 +107,8 @@ export class ResultNotes implements KnownResult {
   }
 
   resultWith(exitCode: number): CommandResult {
-    const { words, problems, exception, printedError, recordCount, inner, hint } = this;
-    return { words, exitCode, problems, exception, printedError, recordCount, inner, hint };
+    const { words, problems, exception, printedError, errorStreams, recordCount, inner, hint } = this;
+    return { words, exitCode, problems, exception, printedError, errorStreams, recordCount, inner, hint };
   }
 
   /** An error that follows from a missing file or class means that the command cannot run. */

@@ -1,5 +1,6 @@
 import { type Context, complain } from './context';
 import { ArithmeticError, FatalError, LineError } from './errors';
+import { noteParameter, noteStored } from './leads';
 import { noteAssignment, specialValue } from './specialVariables';
 import { isVariableName } from './variables';
 
@@ -82,6 +83,7 @@ export function store(context: Context, place: Place, text: string, { append = f
   variables.set(name, value, subscript === undefined ? undefined : key);
   if (options.has('allexport')) variable.isExported = true;
   noteAssignment(context, name, value);
+  noteStored(context, name, { isPart: append || subscript !== undefined });
   return value;
 }
 
@@ -222,6 +224,7 @@ class Calculation {
     if (this.skipDepth > 0) return 0n;
     const { variables, options } = this.context.state;
     const text = specialValue(this.context, name) ?? variables.get(name, subscript);
+    noteParameter(this.context, name, [], subscript);
     if (text === undefined && options.has('nounset') && !variables.find(name)?.isAssigned)
       throw new FatalError(`${name}: unbound variable`);
     return calculate(this.context, text ?? '', this.nesting + 1);

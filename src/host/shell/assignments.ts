@@ -3,6 +3,7 @@ import { keyOf, type Place, splitSubscript, store } from './arithmetic';
 import type { Context } from './context';
 import { CommandError, LineError, WrongSyntax } from './errors';
 import { type Element, expandElements, expandSubscript, expandText } from './expansion';
+import { noteStored } from './leads';
 import { parameterNamed } from './parameters';
 import type { Assignment } from './syntax';
 import { isVariableName } from './variables';
@@ -44,6 +45,7 @@ export function assignArray(
   const variable = variables.change(name);
   variable.isAssigned = true;
   if (!append) variable.values = new Map();
+  noteStored(context, name, { isPart: append });
   if (variable.kind === 'associative') {
     for (const { subscript, value, ...how } of withKeys(elements)) {
       if (subscript === undefined)

@@ -16,7 +16,7 @@ export async function runCall(
 ): Promise<number> {
   const { state } = caller;
   const { parameters, calls, line } = state;
-  const context = { ...calledContext(caller, call.name), watch: calledWatch(caller.watch) };
+  const context = { ...calledContext(caller, call.name), watch: calledWatch(caller.watch, args !== undefined) };
   if (args) state.parameters = args;
   showCalls(state, [{ ...call, line }, ...calls]);
   try {

@@ -21,7 +21,9 @@ import { streamingPrograms } from './commands/streaming';
 import { testBuiltins } from './conditions';
 import { type Command, type Context, complain, printError } from './context';
 import { brokenPipeExitCode, CommandError, Signalled, Unsupported } from './errors';
+import { followProgram } from './handling';
 import { jobBuiltins } from './jobs';
+import { passLeadsOn } from './leads';
 import { bytesOf } from './rawBytes';
 import { hasFolder, hostPath, searchFolders, shellPath } from './shellPaths';
 import { textPrograms } from './text/programs';
@@ -63,7 +65,11 @@ const programs: ReadonlyMap<string, Command> = new Map(
 export const ownCommandNames: readonly string[] = [...builtins.keys(), ...programs.keys()];
 
 /** See `Runner`. */
-export async function runWords(context: Context, [name = '', ...args]: readonly string[]): Promise<number> {
+export function runWords(context: Context, words: readonly string[]): Promise<number> {
+  return followProgram(context, words, (own) => findAndRun(own, words));
+}
+
+async function findAndRun(context: Context, [name = '', ...args]: readonly string[]): Promise<number> {
   const ownScript = isBuiltin(name) ? undefined : usersScript(context, name);
   if (ownScript !== undefined) return runScriptFile(context, ownScript, args);
   const ownName = withoutSystemFolder(context, name);
@@ -95,6 +101,8 @@ export async function runWords(context: Context, [name = '', ...args]: readonly 
     if (command && !builtin) printError(context, `${ownName}: ${error.message}\n`);
     else complain(context, builtin ? `${ownName}: ${error.message}` : error.message);
     return error.exitCode;
+  } finally {
+    passLeadsOn(context);
   }
 }
 

@@ -8,6 +8,7 @@ import { type Command, type Context, complain } from './context';
 import { ArithmeticError, CommandError, Unsupported, usageExitCode } from './errors';
 import { expandText, piecesOf } from './expansion';
 import { matchesPattern, type Piece } from './fields';
+import { noteFileRead } from './leads';
 import { deviceOf } from './redirections';
 import { hostPath } from './shellPaths';
 import { specialValue } from './specialVariables';
@@ -93,6 +94,7 @@ const unaryTests: ReadonlyMap<string, UnaryTest> = new Map<string, UnaryTest>([
 async function testUnary(context: Context, operator: string, operand: string): Promise<boolean> {
   if (!unaryOperator.test(operator)) throw new CommandError(`${operator}: unary operator expected`, usageExitCode);
   if (/[aefrsx]/.test(operator) && isOwnProgram(context, operand)) return true;
+  if (operator === '-s') noteFileRead(context, hostPath(context.state, operand));
   const test = unaryTests.get(operator);
   if (!test && statusOf(context, operand)) throw new Unsupported(`the test ${operator}`);
   return (await test?.(context, operand)) ?? false;

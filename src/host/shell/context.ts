@@ -6,6 +6,7 @@ import type { ShellTools } from '../interfaces/shell';
 import type { Streams } from '../terminal/streams';
 import { type Channels, Collector, Pipe, type Source } from './channels';
 import { brokenPipeExitCode, CommandError, FatalError, Signalled } from './errors';
+import { noteComplaint, notePrint, noteSource } from './leads';
 import type { ScriptWatcher, Watch } from './scriptWatcher';
 import type { ShellState } from './shellState';
 import type { CommandNode, Statement } from './syntax';
@@ -123,6 +124,7 @@ export async function print(context: Context, content: string | Uint8Array): Pro
   if (content.length === 0) return;
   const { channels, task } = context;
   notePrinter(context);
+  notePrint(context);
   const sink = channels.get(1)?.sink;
   if (!sink) throw new CommandError('write error: Bad file descriptor');
   if (sink.isReaderGone) throw new Signalled(brokenPipeExitCode);
@@ -139,7 +141,9 @@ export async function printLines(context: Context, lines: readonly string[]): Pr
 /** Writes to standard error. A failure, such as a full disk, is ignored: there is no place to report it. */
 export function printError(context: Context, text: string): void {
   notePrinter(context);
-  if (text !== '') unlessFailed(() => context.channels.get(2)?.sink?.write(toBytes(text)));
+  if (text === '') return;
+  noteComplaint(context);
+  unlessFailed(() => context.channels.get(2)?.sink?.write(toBytes(text)));
 }
 
 /** Call it before a command writes. Another job may have begun a statement since this command did. */
@@ -164,9 +168,10 @@ export function complain(context: Context, message: string, line = context.state
 }
 
 /** @throws CommandError if the descriptor is not open for reading */
-export function inputOf({ channels }: Context, descriptor = 0): Source {
-  const source = channels.get(descriptor)?.source;
+export function inputOf(context: Context, descriptor = 0): Source {
+  const source = context.channels.get(descriptor)?.source;
   if (!source) throw new CommandError(`${descriptor}: Bad file descriptor`);
+  noteSource(context, source);
   return source;
 }
 

@@ -24,9 +24,6 @@ export class CannotRun extends CommandError {}
 /** A program lacks an option or a feature that the computer's program may have. That fails a test too. */
 export class ShellLimit extends CommandError {}
 
-/** A program cannot find a file that it should read. */
-export class MissingInput extends CommandError {}
-
 /** An error that ends the typed line or the script, such as an unset variable with `set -u`. */
 export class FatalError extends Error {
   /** Its file and line, once it has left the function in which it happened. */
@@ -93,17 +90,14 @@ const systemMessages: Readonly<Record<string, string>> = {
   EROFS: 'Read-only file system',
 };
 
-/**
- * Runs an action on a file. @throws CommandError with the name and the C library's message
- * @param IfMissing the class of the error if there is no such file
- */
-export function onFile<T>(name: string, action: () => T, IfMissing = CommandError): T {
+/** Runs an action on a file. @throws CommandError with the name and the C library's message */
+export function onFile<T>(name: string, action: () => T): T {
   try {
     return action();
   } catch (error) {
     const { code } = error as SystemError;
     if (code === undefined) throw error;
-    if (code === 'ENOENT') throw new IfMissing(`${name}: ${systemMessages.ENOENT}`, 1, name);
+    if (code === 'ENOENT') throw new CommandError(`${name}: ${systemMessages.ENOENT}`, 1, name);
     throw new CommandError(`${name}: ${systemMessages[code] ?? shortErrorMessage(error as SystemError)}`);
   }
 }

@@ -4,6 +4,7 @@ import { expandBraces } from './braces';
 import type { Context } from './context';
 import { LineError, WrongSyntax } from './errors';
 import { fieldsOf, type Piece, textOf } from './fields';
+import { noteFields } from './leads';
 import { expandParameter } from './parameters';
 import { parse, scannerOf } from './parse';
 import { readHereText } from './parser/words';
@@ -33,7 +34,9 @@ export async function expandWords(context: Context, words: readonly Word[], matc
   for (const word of context.state.options.has('braceexpand') ? words.flatMap(expandBraces) : words) {
     if (fields.length > manyWords) await context.task.takeBreak();
     const parts = expandTildes(context.state, word, looksLikeAssignment(word) ? 'assignment' : 'word');
+    const inputCount = context.watch?.step.inputs.length ?? 0;
     fields.push(fieldsOf(context, await expandParts(context, parts, false), matchesOnDisks));
+    noteFields(context, fields.at(-1)!, inputCount);
   }
   return fields.flat();
 }

@@ -6,7 +6,9 @@ import { type Context, complain, printError, type Runner } from './context';
 import { ArithmeticError, CommandError, Leave, LoopJump, Unsupported } from './errors';
 import { expandArithmetic, expandText, expandWords, piecesOf } from './expansion';
 import { matchesPattern } from './fields';
+import { asJob, askCondition, askInputs, followCommand, followPipeline, notePipeline } from './handling';
 import { startJob } from './jobs';
+import { withOwnStep } from './leads';
 import { withRedirections } from './redirections';
 import { withScratchFiles } from './scratchFiles';
 import type { OutputReader } from './shellState';
@@ -16,14 +18,13 @@ import {
   type CommandNode,
   type CommandOf,
   type Compound,
-  literalOf,
   onlyCommandOf,
   type Pipeline,
   type Statement,
   type Word,
 } from './syntax';
 import { isVariableName } from './variables';
-import { asking, atSite } from './watching';
+import { atSite } from './watching';
 
 /** Runs a syntax tree. */
 export const interpreter: Runner = { runStatements, runCommand, runWords, isBuiltin, pathOf };
@@ -34,9 +35,10 @@ async function runStatements(context: Context, statements: readonly Statement[])
     await context.task.takeBreak();
     if (context.state.options.has('noexec')) break;
     const run = (own: Context) => (statement.isJob ? runJob : runStatement)(own, statement);
-    if (statement.isJob) startJob(context, statement.source, (job) => atSite(job, statement, run));
+    if (statement.isJob) startJob(context, statement.source, (job) => atSite(asJob(job), statement, run));
     exitCode = statement.isJob ? 0 : await atSite(context, statement, run);
     context.state.exitCode = exitCode;
+    if (statement.isJob) context.state.lastExit = undefined;
   }
   return exitCode;
 }
@@ -50,13 +52,14 @@ function runJob(job: Context, statement: Statement): Promise<number> {
 const tested = (context: Context): Context => ({ ...context, isTested: true });
 
 const runCondition = (context: Context, condition: readonly Statement[]): Promise<number> =>
-  asking(tested(context), 'condition', (own) => runStatements(own, condition));
+  askCondition(tested(context), (own) => runStatements(own, condition));
 
 /** The commands whose own failure counts for `set -e`. The others fail only through the commands inside them. */
 const failingCommands: readonly string[] = ['Simple', 'Subshell', 'Arithmetic', 'Conditional'];
 
 /** Runs pipelines that are joined by && and ||. */
-async function runStatement(context: Context, { pipelines, operators }: Statement): Promise<number> {
+async function runStatement(context: Context, statement: Statement): Promise<number> {
+  const { pipelines, operators } = statement;
   const { state } = context;
   for (const [index, pipeline] of pipelines.entries()) {
     if (operators[index - 1] === (state.exitCode === 0 ? '||' : '&&')) continue;
@@ -65,10 +68,7 @@ async function runStatement(context: Context, { pipelines, operators }: Statemen
       context.isTested || (pipeline.isNegated && state.options.has('errexit')) || index < pipelines.length - 1;
     const hadErrorTrap = state.traps.has('ERR');
     const run = (own: Context) => runPipeline(isTested ? tested(own) : own, pipeline);
-    const isLast = index === pipelines.length - 1;
-    state.exitCode = await (isLast
-      ? run(context)
-      : asking(context, operators.includes('||', index) ? '||' : '&&', run));
+    state.exitCode = await followPipeline(context, statement, index, run);
     await handleSignals(context);
     const hasFailed = state.exitCode !== 0 && !isTested && !pipeline.isNegated;
     if (hasFailed && failsByItself(pipeline)) await reactToFailure(context, { hadErrorTrap });
@@ -86,26 +86,20 @@ async function reactToFailure(context: Context, { hadErrorTrap = true } = {}): P
 }
 
 async function runPipeline(context: Context, pipeline: Pipeline): Promise<number> {
-  if (!pipeline.isNegated) return runCommandsOf(context, pipeline);
-  return Number((await asking(context, '!', (own) => runCommandsOf(own, pipeline))) === 0);
+  const exitCode = await runAndTime(context, pipeline);
+  return pipeline.isNegated ? Number(exitCode === 0) : exitCode;
 }
 
-function runCommandsOf(context: Context, pipeline: Pipeline): Promise<number> {
-  const last = pipeline.commands.at(-1)!;
-  if (pipeline.commands.length === 1 || !context.watch?.question) return runAndTime(context, context, pipeline);
-  const isGrep = last.type === 'Simple' && /^[ef]?grep$/.test(literalOf(last.words[0]) ?? '');
-  return asking(context, isGrep ? 'grep' : 'pipe', (writers) => runAndTime(context, writers, pipeline));
-}
-
-/** @param writers the context of all commands before the last one */
-async function runAndTime(context: Context, writers: Context, pipeline: Pipeline): Promise<number> {
+async function runAndTime(context: Context, pipeline: Pipeline): Promise<number> {
   const { task } = context;
   const { variables, options } = context.state;
   const { commands } = pipeline;
   const startMs = performance.now();
   task.isInLoop = context.loopDepth > 0;
+  const members = commands.length > 1 ? commands.map(() => withOwnStep(context)) : [context];
   const exitCodes =
-    commands.length > 1 ? await runPiped(context, writers, pipeline) : [await runCommand(context, commands[0]!)];
+    commands.length > 1 ? await runPiped(context, members, pipeline) : [await runCommand(context, commands[0]!)];
+  notePipeline(context, members);
   if (task.lateSignal !== undefined) [task.signal, task.lateSignal] = [task.lateSignal, undefined];
   if (failsByItself(pipeline)) variables.setList('PIPESTATUS', exitCodes.map(String));
   if (pipeline.isTimed) printError(context, timeText(performance.now() - startMs, variables.get('TIMEFORMAT')));
@@ -122,15 +116,15 @@ function timeText(ms: number, format = '\nreal\t%3lR'): string {
   return format && `${format.replace(/%(\d)?(l)?R/g, duration)}\n`;
 }
 
-/** Runs each command in its own task, and returns their exit codes. */
-async function runPiped(context: Context, writers: Context, { commands }: Pipeline): Promise<number[]> {
+/** Runs each command in its own task, and returns their exit codes. @param members the context of each command */
+async function runPiped(context: Context, members: readonly Context[], { commands }: Pipeline): Promise<number[]> {
   const pipes = commands.slice(1).map(() => new Pipe());
   const inOwnShell = context.state.options.has('lastpipe') ? commands.at(-1) : undefined;
   const tasks = commands
     .filter((command) => command !== inOwnShell)
     .map((command, index) => {
       const [source, sink] = [pipes[index - 1], pipes[index]];
-      const subshell = subshellOf(sink ? writers : context);
+      const subshell = subshellOf(members[index]!);
       if (source) subshell.channels.set(0, { source });
       if (sink) subshell.channels.set(1, { sink });
       return context.task.startChild(async (task) => {
@@ -147,7 +141,7 @@ async function runPiped(context: Context, writers: Context, { commands }: Pipeli
   noteCommand(context, commands.at(-1)!);
   try {
     const channels = new Map(context.channels).set(0, { source: pipes.at(-1)! });
-    if (inOwnShell) exitCodes[tasks.length] = await runCommand({ ...context, channels }, inOwnShell);
+    if (inOwnShell) exitCodes[tasks.length] = await runCommand({ ...members.at(-1)!, channels }, inOwnShell);
   } finally {
     if (inOwnShell) pipes.at(-1)!.isReaderGone = true;
     for (const [index, task] of tasks.entries()) exitCodes[index] = await context.task.join(task);
@@ -161,7 +155,11 @@ function noteCommand({ state, trap }: Context, { type, line, source }: CommandNo
   if (!trap && failingCommands.includes(type)) state.commandSource = source;
 }
 
-function runCommand(outer: Context, command: CommandNode): Promise<number> {
+function runCommand(context: Context, command: CommandNode): Promise<number> {
+  return followCommand(context, command, (own) => runAndClean(own, command));
+}
+
+function runAndClean(outer: Context, command: CommandNode): Promise<number> {
   const { state } = outer;
   const earlierReaders = [...state.outputReaders];
   noteCommand(outer, command);
@@ -289,6 +287,7 @@ async function runLoop(
 
 async function runCase(context: Context, { word, items }: CommandOf<'Case'>): Promise<number> {
   const text = await expandText(context, word);
+  askInputs(context);
   let exitCode = 0;
   let fallsThrough = false;
   for (const { patterns, body, terminator } of items) {

@@ -5,6 +5,7 @@ import { clockOf } from './clock';
 import { parseOptions } from './commands/options';
 import { type Command, type Context, printError, printLines } from './context';
 import { CommandError, Unsupported, usageExitCode } from './errors';
+import { noteWait } from './handling';
 import { type Job, processIdOf, type ShellState } from './shellState';
 import { exitCodeFor, signalNamed } from './signals';
 import { runToEnd, shellsIn, subshellOf } from './subshell';
@@ -79,10 +80,13 @@ function jobNamed(state: ShellState, name: string): Job | undefined {
 }
 
 /** A signal with a trap ends the wait. */
-async function waitFor({ task, state: { pendingSignals } }: Context, job: Job): Promise<number> {
+async function waitFor(context: Context, job: Job): Promise<number> {
+  const { task } = context;
+  const { pendingSignals } = context.state;
   await task.waitUntil(() => hasEnded(job.task) || pendingSignals.length > 0);
   if (pendingSignals.length > 0) return exitCodeFor(pendingSignals[0]!);
   job.isReported = true;
+  noteWait(context, job.task);
   return job.task.exitCode!;
 }
 

@@ -2,6 +2,7 @@ import { keyOf, store } from './arithmetic';
 import { type Context, complain } from './context';
 import { FatalError, LineError } from './errors';
 import { type Piece, textOf } from './fields';
+import { noteParameter } from './leads';
 import { scannerOf } from './parse';
 import { readParameter } from './parser/words';
 import { asBytes, asCharacters } from './rawBytes';
@@ -53,6 +54,7 @@ export async function expandParameter(
   }
   if (names) return toPieces(names);
   const value = await lookUp(context, parameter, inner);
+  noteParameter(context, name, value.values, value.list ?? value.subscript);
   if (prefix === '!') {
     const target = targetOf(context, name, value);
     return expandParameter(context, { ...target, operator, operands }, isQuoted, inner);

@@ -8,8 +8,9 @@ import {
   sourceOf,
 } from './channels';
 import { type Context, complain } from './context';
-import { CommandError, LineError, MissingInput, onFile, Unsupported } from './errors';
+import { CommandError, LineError, onFile, Unsupported } from './errors';
 import { expandHereText, expandText, expandWords } from './expansion';
+import { fileEnd, hereChannel, noteMissingFile } from './leads';
 import { randomOf } from './random';
 import { bytesOf } from './rawBytes';
 import { hostPath } from './shellPaths';
@@ -34,9 +35,9 @@ export async function withRedirections(
   } catch (error) {
     if (!(error instanceof CommandError || error instanceof LineError)) throw error;
     const missingFile = error instanceof CommandError ? error.missingFile : undefined;
+    if (missingFile !== undefined) noteMissingFile(context, error.message, missingFile);
     // With noclobber, a refused redirection is the answer to a question, as for a lock file.
-    if (!(error instanceof FileIsProtected))
-      noteObstacle(context, { kind: 'mistake', message: error.message, missingFile });
+    else if (!(error instanceof FileIsProtected)) noteObstacle(context, { kind: 'mistake', message: error.message });
     complain(context, error.message);
     return undefined;
   }
@@ -93,7 +94,7 @@ function copyChannel(channels: Channels, target: string): Channel | undefined {
 
 function openChannel(context: Context, operator: string, target: string): Channel {
   const { channels, state } = context;
-  if (operator.startsWith('<<')) return { source: sourceOf(bytesOf(target)) };
+  if (operator.startsWith('<<')) return hereChannel(context, sourceOf(bytesOf(target)));
   if (/^\/dev\/(?:tcp|udp)\//.test(target)) throw new Unsupported(target);
   if (operator === '<>') throw new Unsupported('<>');
   if (operator.startsWith('<')) return openToRead(context, target);
@@ -127,15 +128,18 @@ export function deviceOf({ channels, state }: Pick<Context, 'channels' | 'state'
 /** @throws CommandError */
 export function openToRead(context: Context, name: string): Channel {
   const { channels, state } = context;
-  const readFile = () => new VisibleFiles(context).read(hostPath(state, name));
-  return deviceOf({ channels, state }, name) ?? { source: sourceOf(onFile(name, readFile, MissingInput)) };
+  const device = deviceOf({ channels, state }, name);
+  if (device) return device;
+  const bytes = onFile(name, () => new VisibleFiles(context).read(hostPath(state, name)));
+  return { source: fileEnd(context, sourceOf(bytes), hostPath(state, name)) };
 }
 
 /** @throws CommandError */
-export function openToWrite({ channels, state }: Context, name: string, { append }: { append: boolean }): Channel {
+export function openToWrite(context: Context, name: string, { append }: { append: boolean }): Channel {
+  const { channels, state } = context;
   const device = deviceOf({ channels, state }, name);
   if (device) return device;
   const path = hostPath(state, name);
   onFile(name, () => state.system.files.write(path, '', append ? { ifExists: 'append' } : {}));
-  return { sink: fileSink(state.system.files, path, name) };
+  return { sink: fileEnd(context, fileSink(state.system.files, path, name), path, { isEmptied: !append }) };
 }

@@ -1,5 +1,8 @@
 import type { CommandResult } from '../../base/text/commandResult';
 import type { Phrase } from '../../base/text/phrase';
+import type { Handling, Lead, Outcome, Step } from './outcomes';
+import type { CommandNode } from './syntax';
+import type { Task } from './tasks';
 
 // What the shell tells `kafka-lab test` about its script: where it is, and which failures the script does not handle.
 
@@ -12,8 +15,6 @@ export interface Site {
   readonly command: string;
   /** The statement that has called the function or the file around this one. */
   readonly caller: Site | undefined;
-  /** That call stands before `||` or `&&`, which does not handle a failure in here. */
-  readonly isCalledInList?: boolean | undefined;
 }
 
 /** Why the shell itself cannot run a command. */
@@ -37,11 +38,10 @@ export interface ScriptWatcher {
   wantsHint(words: readonly string[], isAsked: boolean): boolean;
   /** Gets each of our commands at its end. */
   noteResult(result: CommandResult, site: Site | undefined): void;
-  /**
-   * Gets each failure that the script does not handle. Returns whether the script may go on.
-   * @param isBeforeAnd a later success of the same command still handles it
-   */
-  noteUnhandled(result: CommandResult, site: Site | undefined, isBeforeAnd: boolean): boolean;
+  /** Gets each command with a problem. The script may handle it later, so ask `handling` as late as possible. */
+  noteFailure(result: CommandResult, site: Site | undefined, handling: () => Handling): void;
+  /** The script can no longer handle this failure. Returns whether it may go on. */
+  noteLastChance(result: CommandResult): boolean;
   /** One of Kafka's tools cannot run, and `!` expects that. */
   noteExpected(site: Site | undefined): void;
   /** The script ends after this call. */
@@ -67,27 +67,19 @@ export interface Watch {
   readonly site?: Site | undefined;
   /** The `caller` of the next site. */
   readonly caller?: Site | undefined;
-  /** See `Site`. */
-  readonly isCalledInList?: boolean;
   /** Gets the failure of each statement directly inside `site`. */
   readonly last: { failure?: { readonly site: Site; readonly exitCode: number } | undefined };
-  readonly question?: Question | undefined;
-}
-
-/** A place at which the script reads an exit code, or at which a pipe hides it. */
-export interface Question {
-  /** A 'condition' follows `if`, `while` or `until`. 'pipe' and 'grep' stand for the last command of a pipeline. */
-  readonly kind: 'condition' | '!' | '||' | '&&' | 'pipe' | 'grep';
-  readonly site: Site | undefined;
-  readonly outer: Question | undefined;
-  readonly failures: Failure[];
-  isAnswered?: true;
-}
-
-export interface Failure {
-  readonly result: CommandResult;
-  readonly site: Site | undefined;
-  /** The exit code of its pipeline is 0. */
-  isHidden?: boolean;
-  isBeforeAnd?: boolean;
+  /** The innermost running command. */
+  readonly step: Step;
+  /** `|| true` follows a command around this one. */
+  readonly isWaived?: boolean;
+  /** The last command of a pipeline after `!`. */
+  readonly negated?: CommandNode | undefined;
+  /** Those of the running function or script, by their text. */
+  readonly leadsByArgument?: ReadonlyMap<string, readonly Lead[]> | undefined;
+  /** By the host's path. */
+  readonly leadsByFile: Map<string, Set<Lead>>;
+  /** The failures before `&&` by their command line, until the same command succeeds. */
+  readonly awaited: Map<string, Outcome[]>;
+  readonly stepsByJob: WeakMap<Task, Step>;
 }

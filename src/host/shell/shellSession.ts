@@ -18,6 +18,7 @@ import { beginScript, newState, type SessionSystem, type ShellState } from './sh
 import { ShellTime } from './shellTime';
 import { exitCodeAfter, runToEnd } from './subshell';
 import { Scheduler, type Sleep, type Task } from './tasks';
+import { firstWatch } from './watching';
 
 // The shell without bash needs only a `ShellSystem`. It borrows some programs from just-bash. The text
 // programs (sed, awk, grep) are ours, because those of just-bash give wrong results without an error. Each paragraph in
@@ -245,7 +246,7 @@ export class ShellSession {
       session,
       process: state.isInteractive ? caller : changedInvocation(caller, { stopScript }),
       runner: interpreter,
-      watch: watcher && { last: {} },
+      watch: watcher && firstWatch(),
     };
     const main = scheduler.start((task) => action({ ...shared, task, scratchFiles: [], loopDepth: 0, callDepth: 0 }));
     return scheduler.runUntilEnd(main, sleep);

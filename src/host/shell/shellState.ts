@@ -1,6 +1,7 @@
 import type { Environment } from '../interfaces/processes';
 import type { ShellSystem } from '../interfaces/shell';
 import type { Pipe } from './channels';
+import type { LastExit } from './outcomes';
 import { defaultOptions } from './shellOptions';
 import { shellPath } from './shellPaths';
 import type { ShellTime } from './shellTime';
@@ -91,6 +92,8 @@ export interface ShellState {
   parameters: readonly string[];
   /** `$?` */
   exitCode: number;
+  /** Only in a script with a watcher. */
+  lastExit?: LastExit | undefined;
   /** The exit code of the last `$(...)` in the running command. */
   substitutionExitCode: number;
   /** `$0`; undefined for typed lines. */

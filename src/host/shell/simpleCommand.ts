@@ -5,6 +5,7 @@ import { runWords } from './commandSearch';
 import { type Context, complain, printError } from './context';
 import { FatalError, Unsupported } from './errors';
 import { expandHereText, expandText, expandWords, looksLikeAssignment } from './expansion';
+import { noteAssignments } from './handling';
 import { withRedirections } from './redirections';
 import { handleSignals } from './subshell';
 import { type Assignment, type CommandOf, declarationNames, literalOf, type Word } from './syntax';
@@ -24,6 +25,7 @@ export async function runSimpleCommand(context: Context, command: CommandOf<'Sim
   if (name === undefined) {
     for (const assignment of assignments) await assignAndTrace(context, assignment);
     state.lastArgument = '';
+    noteAssignments(context);
     return (await withRedirections(context, command, async () => state.substitutionExitCode)) ?? 1;
   }
   if (

@@ -1,6 +1,7 @@
 import { type Sink, writesTo } from './channels';
 import { type Context, errorText, printError } from './context';
 import { CommandError, FatalError, Leave, LoopJump, Signalled, Unsupported, WrongSyntax } from './errors';
+import { withOwnStep } from './leads';
 import { runText } from './parse';
 import { copyState, type OutputReader, type ShellState } from './shellState';
 import { exitCodeFor, signalNames } from './signals';
@@ -64,12 +65,16 @@ export async function closeReader(context: Context, reader: OutputReader): Promi
 /** Runs the command of a trap, if there is one. It does not change `$?`. */
 export async function runTrap(context: Context, name: string): Promise<void> {
   const { state } = context;
-  const { exitCode, line, variables } = state;
+  const { exitCode, lastExit, line, variables } = state;
   const command = state.traps.get(name);
   if (command === undefined || context.trap?.name === name) return;
   const pipeStatus = variables.entries('PIPESTATUS').map(([, value]) => value);
-  await runText({ ...context, isTested: false, trap: { name, exitCode } }, command, name === 'EXIT' ? 1 : line);
-  Object.assign(state, { exitCode, line });
+  await runText(
+    { ...withOwnStep(context), isTested: false, trap: { name, exitCode } },
+    command,
+    name === 'EXIT' ? 1 : line,
+  );
+  Object.assign(state, { exitCode, lastExit, line });
   variables.setList('PIPESTATUS', pipeStatus);
 }
 

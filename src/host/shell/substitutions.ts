@@ -1,8 +1,10 @@
 import { Collector, freeDescriptor, Pipe, type Sink } from './channels';
 import type { Context } from './context';
 import { addHiddenJob } from './jobs';
+import { noteFileFrom, noteSubstitution, withOwnStep } from './leads';
 import { textOf } from './rawBytes';
 import { scratchFile } from './scratchFiles';
+import { hostPath } from './shellPaths';
 import { runToEnd, subshellOf, waitForWriters } from './subshell';
 import { literal, onlyCommandOf, type Statements } from './syntax';
 
@@ -10,10 +12,11 @@ import { literal, onlyCommandOf, type Statements } from './syntax';
 export async function substituteCommand(context: Context, readBody: () => Statements): Promise<string> {
   const { state } = context;
   const sink = new Collector();
-  const subshell = subshellOf(context);
+  const subshell = subshellOf(withOwnStep(context));
   if (!state.options.has('inherit_errexit')) subshell.state.options.delete('errexit');
   state.exitCode = await runInto(sink, subshell, readBody);
   state.substitutionExitCode = state.exitCode;
+  noteSubstitution(context, subshell, sink);
   context.task.throwIfSignalled();
   const text = textOf(sink.bytes()).replaceAll('\0', '');
   let end = text.length;
@@ -24,14 +27,16 @@ export async function substituteCommand(context: Context, readBody: () => Statem
 /** The path for `<(...)` or `>(...)`. */
 export async function substituteProcess(context: Context, direction: '<' | '>', body: Statements): Promise<string> {
   const { state, channels, runner } = context;
-  const subshell = subshellOf(context);
+  const subshell = subshellOf(withOwnStep(context));
   if (direction === '<') {
     const sink = new Collector();
     const writer = context.task.startChild((task) => runInto(sink, { ...subshell, task }, () => body));
     addHiddenJob(context, writer);
     await context.task.join(writer);
     context.task.throwIfSignalled();
-    return scratchFile(context, sink.bytes());
+    const name = scratchFile(context, sink.bytes());
+    noteFileFrom(context, sink, hostPath(state, name));
+    return name;
   }
   const pipe = new Pipe();
   subshell.channels.set(0, { source: pipe });

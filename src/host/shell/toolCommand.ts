@@ -9,11 +9,12 @@ import { Collector, isOwnOutput, isTerminal, nullChannel, OwnInput, Pipe } from 
 import { expireLimit, limitOfTool } from './clock';
 import { type Context, notePrinter, readAll } from './context';
 import { brokenPipeExitCode } from './errors';
+import { noteResult } from './handling';
+import { beginOutcome } from './leads';
 import { scratchFile } from './scratchFiles';
 import { shellPath, toolArgument } from './shellPaths';
 import { letJobsWork, waitsOfTool } from './toolWaits';
 import { VisibleFiles } from './visibleFiles';
-import { noteResult } from './watching';
 
 /** The tool that a command calls, also with a folder and with .sh, .bat or .cmd; undefined if it calls none. */
 export function toolNamed(context: Context, command: string): string | undefined {
@@ -53,13 +54,13 @@ export async function runToolInShell(context: Context, name: string, args: reado
   // The shell of a container runs inside the limit of `docker exec`.
   const outerLimit = context.process.timeLimit;
   const isTyped = context.state.scriptName === undefined && !context.state.isJob && task.limits.length === 0;
-  const isWatched = context.watch !== undefined && !context.isSleep;
+  const outcome = context.watch && !context.isSleep ? beginOutcome(context) : undefined;
   const command = changedInvocation(context.process, {
     ...place,
     ...waitsOfTool(context, limit ? task.sleep : sleepOf(context, [name, ...args])),
     timeLimit: limit ?? outerLimit,
     forgetInterrupt,
-    ...(isWatched && { test: testRequestOf(context) }),
+    ...(outcome && { test: testRequestOf(context) }),
     caller: () => (isTyped ? 'person' : 'script'),
   });
   const streams = streamsOf(context);
@@ -70,9 +71,9 @@ export async function runToolInShell(context: Context, name: string, args: reado
   task.scheduler.timers.noteProgress();
   try {
     const result = await runWithInvocation(command, () => session.tools.run(call, streams, command));
-    const { exitCode, inner = [] } = result;
+    const { exitCode } = result;
     streams.output.flush();
-    if (isWatched) for (const each of [...inner, result]) noteResult(context, each);
+    if (outcome) noteResult(context, outcome, result);
     if (
       exitCode === 0 &&
       context.state.isJob &&
@@ -94,11 +95,11 @@ export async function runToolInShell(context: Context, name: string, args: reado
   }
 }
 
-function testRequestOf({ session, watch }: Context): TestRequest {
+function testRequestOf({ session, isTested }: Context): TestRequest {
   const watcher = session.watcher!;
   return {
     language: watcher.language,
-    wantsHint: (words) => watcher.wantsHint(words, watch?.question !== undefined),
+    wantsHint: (words) => watcher.wantsHint(words, isTested === true),
   };
 }
 

@@ -1,5 +1,6 @@
 import { toBytes } from '../../base/bytes';
 import { CommandError, LineError, Unsupported } from './errors';
+import type { Lead } from './outcomes';
 
 /** A variable of the shell. A text is stored like an array with the one key "0". */
 export interface Variable {
@@ -16,6 +17,8 @@ export interface Variable {
   isReference?: boolean;
   /** It has got a value or a list, also an empty one. Otherwise it is only declared. */
   isAssigned?: boolean;
+  /** Only in a script with a watcher. */
+  leads?: readonly Lead[];
 }
 
 /** The options of `declare`, in the order in which bash shows them. */

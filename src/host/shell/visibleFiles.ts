@@ -3,6 +3,7 @@ import type { ShellDisks, ShellSystem } from '../interfaces/shell';
 import { changedInvocation, runWithInvocation } from '../process/commandState';
 import { readWholeFile } from './channels';
 import type { Context } from './context';
+import { noteFileRead } from './leads';
 import { hostPath, rootedPath } from './shellPaths';
 
 /** A simulated directory: its path on the simulated disk, and the rooted path at which the shell shows it. */
@@ -69,6 +70,7 @@ export class VisibleFiles {
 
   /** @throws SystemError */
   read(path: string): Uint8Array {
+    noteFileRead(this.context, path);
     const status = this.simulatedStatus(path);
     if (!status) return readWholeFile(this.files, path);
     if (status.isDirectory()) throw systemError('EISDIR', 'Is a directory');

@@ -1,12 +1,12 @@
-import { type CommandResult, cannotRun, meansCannotRun } from '../../base/text/commandResult';
-import { dockerNames } from '../process/dockerNames';
-import { nullChannel } from './channels';
+import { cannotRun } from '../../base/text/commandResult';
 import type { Context } from './context';
-import { CannotRun, type CommandError, Leave, MissingInput, ShellLimit, Unsupported, type WrongSyntax } from './errors';
-import type { Failure, Obstacle, Question, Watch } from './scriptWatcher';
+import { CannotRun, type CommandError, Leave, ShellLimit, Unsupported, type WrongSyntax } from './errors';
+import { noteMissingFile } from './leads';
+import { Step } from './outcomes';
+import type { Obstacle, Watch } from './scriptWatcher';
 import type { Statement } from './syntax';
 
-// The calls with which the shell follows a script of `kafka-lab test`, and decides which failures it handles.
+// The calls with which the shell tells `kafka-lab test` where its script is, and what it cannot run.
 
 type Run = (context: Context) => Promise<number>;
 
@@ -18,14 +18,12 @@ export async function atSite(context: Context, { pipelines, source, isJob }: Sta
   const line = context.trap && !context.isInFunction ? undefined : pipelines[0]?.commands[0]?.line;
   // The text of `bash -c` is a part of its caller's line.
   const site =
-    file === undefined
-      ? { ...watch.caller!, command: source }
-      : { file, line, command: source, caller: watch.caller, isCalledInList: watch.isCalledInList };
+    file === undefined ? { ...watch.caller!, command: source } : { file, line, command: source, caller: watch.caller };
   const last: Watch['last'] = {};
   session.watcher!.site = site;
   let exitCode = 1;
   try {
-    exitCode = await run({ ...context, watch: { ...watch, site, last, question: isJob ? undefined : watch.question } });
+    exitCode = await run({ ...context, watch: { ...watch, site, last } });
     return exitCode;
   } catch (error) {
     if (error instanceof Leave) exitCode = error.exitCode;
@@ -37,59 +35,15 @@ export async function atSite(context: Context, { pipelines, source, isJob }: Sta
   }
 }
 
-/** The watch inside a function or a file. `||` and `&&` see only its last command, so they do not reach in. */
-export function calledWatch(watch: Watch | undefined): Watch | undefined {
+/** The watch inside a function or a file. @param hasArguments it does not share the parameters of its caller */
+export function calledWatch(watch: Watch | undefined, hasArguments = true): Watch | undefined {
   if (!watch) return undefined;
-  let { question } = watch;
-  while (question?.kind === '||' || question?.kind === '&&') question = question.outer;
-  const isCalledInList = watch.isCalledInList === true || question !== watch.question;
-  return { ...watch, caller: watch.site, question, isCalledInList };
+  return { ...watch, caller: watch.site, leadsByArgument: hasArguments ? watch.step.byWord : watch.leadsByArgument };
 }
 
-/** Runs commands whose exit code the script reads, and then decides which of their failures it has handled. */
-export async function asking(context: Context, kind: Question['kind'], run: Run): Promise<number> {
-  const { watch } = context;
-  if (!watch) return run(context);
-  const question: Question = { kind, site: watch.site, outer: watch.question, failures: [] };
-  let exitCode = 0;
-  try {
-    exitCode = await run({ ...context, watch: { ...watch, question } });
-    return exitCode;
-  } finally {
-    question.isAnswered = true;
-    for (const failure of question.failures) answer(context, question, failure, exitCode !== 0);
-  }
-}
-
-function answer(context: Context, { kind, outer }: Question, failure: Failure, hasFailed: boolean): void {
-  const isCondition = kind === 'condition' || kind === '!';
-  if (isCondition ? hasFailed || !failure.isHidden : kind === '||' && hasFailed) return;
-  if (kind === '&&') failure.isBeforeAnd = true;
-  // With `2>&1 | grep`, a script asks for the error by its text.
-  if (kind === 'pipe' && !hasFailed) failure.isHidden = true;
-  const isInPipeline = kind === 'pipe' || kind === 'grep';
-  pass(context, failure.isHidden && !isInPipeline ? undefined : outer, failure);
-}
-
-function pass({ session }: Context, question: Question | undefined, failure: Failure): void {
-  if (question && !question.isAnswered) question.failures.push(failure);
-  else if (!session.watcher!.noteUnhandled(failure.result, failure.site, failure.isBeforeAnd === true)) session.stop();
-}
-
-/** Call it at the end of each of our commands. */
-export function noteResult(context: Context, result: CommandResult): void {
-  const { site, question } = context.watch!;
-  context.session.watcher!.noteResult(result, site);
-  if (result.problems.length === 0) return;
-  const canBeHandled = result.exitCode !== 0;
-  if (!result.problems.some(meansCannotRun))
-    return pass(context, canBeHandled ? question : undefined, { result, site });
-  const isKafkasTool = !['kafka-lab', ...dockerNames].includes(result.words[0]!);
-  const isNegated = question?.kind === '!' && question.site === site;
-  // `while ! kafka-topics` waits for a success that cannot come.
-  const isPolled = question?.outer?.kind === 'condition' && context.loopDepth > 0;
-  if (canBeHandled && isKafkasTool && isNegated && !isPolled) context.session.watcher!.noteExpected(site);
-  else pass(context, undefined, { result, site });
+/** The watch with which a script begins. */
+export function firstWatch(): Watch {
+  return { last: {}, step: new Step(), leadsByFile: new Map(), awaited: new Map(), stepsByJob: new WeakMap() };
 }
 
 /** Call it with the error of a builtin, or of a program that the shell contains. */
@@ -97,12 +51,8 @@ export function noteCommandError(context: Context, name: string, error: CommandE
   const message = error.message.startsWith(`${name}: `) ? error.message : `${name}: ${error.message}`;
   const { missingFile } = error;
   if (error instanceof ShellLimit) noteObstacle(context, { kind: 'limit', message });
-  if (error instanceof CannotRun) noteObstacle(context, { kind: 'mistake', message, missingFile });
-  // A script that discards the message expects that the file may be missing.
-  if (!(error instanceof MissingInput) || !context.watch || context.channels.get(2) === nullChannel) return;
-  const problem = { severity: 'missing-input', kind: 'MissingInput', message, missingFile } as const;
-  const { site, question } = context.watch;
-  pass(context, question, { result: { words: [name], problems: [problem], exitCode: 1 }, site });
+  else if (error instanceof CannotRun) noteObstacle(context, { kind: 'mistake', message, missingFile });
+  else if (missingFile !== undefined) noteMissingFile(context, message, missingFile);
 }
 
 /** No statement has begun, so the error brings its own line. */

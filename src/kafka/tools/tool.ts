@@ -1,5 +1,6 @@
 import type { JavaException } from '../../base/jvm/exception';
 import type { Profile } from '../../base/profiles/profile';
+import type { Phrase } from '../../base/text/phrase';
 import type { Waiting } from '../../base/waiting';
 import type { Disks } from '../../sim/broker/disks';
 import type { JmxServers } from '../../sim/metrics/jmxServers';
@@ -27,6 +28,8 @@ export type ToolProblem =
   | { readonly thrown: JavaException; readonly message?: string }
   /** An error without an exception. Golden files list its kind. If it needs no hint, a terminal gets none for it. */
   | { readonly kind: string; readonly message: string; readonly needsNoHint?: true }
+  /** The tool does nothing, and does not say so. */
+  | { readonly kind: string; readonly message: Phrase; readonly isSilent: true }
   /** The message for a tool or a class that this release lacks, and a question for the releases that have it. */
   | { readonly missing: string; readonly isIn: (profile: Profile) => boolean };
 
@@ -47,7 +50,7 @@ export interface ToolOutput {
   checkError(): boolean;
   /** The width of the terminal at standard output, or undefined without one. */
   readonly columns: number | undefined;
-  /** Gets each part of the tool's job that stays undone, whatever the exit code will be. The tool prints it itself. */
+  /** Gets each part of the tool's job that stays undone, whatever the exit code will be. The tool then prints it. */
   readonly reportProblem?: (problem: ToolProblem) => void;
   /** Gets the result of the tool's parser, before the command runs. */
   readonly noteParsed?: ((parsed: ParseOutcome<unknown>) => void) | undefined;

@@ -57,6 +57,10 @@ export const scriptSentences = {
   '--{0} has no value, so it has taken {1} for one.': '--{0}에 값이 없어서 {1}{을/를} 값으로 받았습니다.',
   'It has read nothing, because there is no topic {0}.': '{0} 토픽이 없어서 아무것도 읽지 못했습니다.',
   'It has read nothing, because its group has no coordinator.': '그룹 코디네이터가 없어서 아무것도 읽지 못했습니다.',
+  'It has read nothing, because there is no partition {0}.': '{0} 파티션이 없어서 아무것도 읽지 못했습니다.',
+  'It has read nothing, because {0} has no leader.': '{0}에 리더가 없어서 아무것도 읽지 못했습니다.',
+  'It has found no partition to reset.': '오프셋을 리셋할 파티션이 없습니다.',
+  'The ! before it expects a failure, but it has done its job.': '앞에 !가 있어 실패해야 하지만 성공했습니다.',
   'It has no arguments.': '인자가 없습니다.',
   'It has reached no broker.': '어느 브로커에도 연결하지 못했습니다.',
   'It was stopped before its end.': '끝나기 전에 중단되었습니다.',
@@ -81,6 +85,8 @@ export const scriptSentences = {
   '{0} with the seed {1}': '{0}, 시드 {1}',
   'an assert fails': 'assert 실패',
   'a command cannot run': '명령을 실행할 수 없음',
+  'a file is missing': '파일이 없음',
+  '{0} should have failed': '{0}{이/가} 실패해야 하는데 성공함',
   '{0} has an error': '{0} 오류',
   'in the set-up, {0}': '준비 스크립트에서 {0}',
   'exit ends the shell before the script has run': 'exit이 스크립트 실행 전에 셸을 끝냄',
@@ -94,6 +100,11 @@ export const scriptSentences = {
   'seed {0}': '시드 {0}',
   '{0} seeds': '시드 {0}개',
   'wrote {0}': '{0} 저장함',
+  '1 assert': 'assert 1개',
+  '{0} asserts': 'assert {0}개',
+  'equal output': '출력 일치',
+  'checked only for errors': '오류 여부만 확인함',
+  'output not compared': '출력은 비교하지 않음',
   'no golden file': '골든 파일 없음',
   'called from {0}': '호출한 곳: {0}',
   'At that moment: {0}': '그때 클러스터: {0}',
@@ -107,15 +118,21 @@ export const scriptSentences = {
   'Note: not set: {0}. Give arguments after --.': '참고: {0} 값이 없습니다. 인자는 -- 뒤에 쓰세요.',
   'Note: a test begins without topics. Create them in a script for --setup FILE.':
     '참고: 테스트는 토픽 없이 시작합니다. 필요한 토픽은 --setup FILE로 지정하는 스크립트에서 만드세요.',
-  'Note: || and && handle no failure inside a function or a file. Use if.':
-    '참고: ||와 &&는 함수나 파일 안의 실패를 처리하지 않습니다. if를 쓰세요.',
+  'If the file may be missing, branch on the command, or add || true.':
+    '파일이 없어도 된다면 명령의 결과로 분기하거나 || true를 붙이세요.',
+  'If the error is on purpose, branch on the command, or add || true.':
+    '의도한 오류라면 명령의 결과로 분기하거나 || true를 붙이세요.',
+  'If the error is on purpose, branch on its text with 2>&1 | grep -q, or add || true.':
+    '의도한 오류라면 2>&1 | grep -q로 오류 메시지를 확인해 분기하거나 || true를 붙이세요.',
+  'If the error is on purpose, add || true.': '의도한 오류라면 || true를 붙이세요.',
+  "The tool exits with 0 after this error, so the script's check does not see it. {0}":
+    '이 도구는 오류가 나도 종료 코드 0으로 끝나므로 스크립트의 검사에 걸리지 않습니다. {0}',
   'Other errors: {0}': '그 밖의 오류: {0}개',
   'The last output:': '마지막 출력:',
   'Saved as expected: {0}': '예상된 오류로 저장함: {0}',
   'Note: the script has asked for {0}, which the built-in shell lacks.':
     '참고: 스크립트가 {0}{이/가} 있는지 확인했지만 내장 셸에는 없습니다.',
-  "Note: the script has called neither kafka-lab nor one of Kafka's tools.":
-    '참고: 스크립트가 kafka-lab도 Kafka 도구도 호출하지 않았습니다.',
+  "calls neither kafka-lab nor one of Kafka's tools": 'kafka-lab도 Kafka 도구도 호출하지 않음',
   'Scripts of subfolders that have not run: {0}, such as {1}': '실행하지 않은 하위 폴더의 스크립트: {0}개(예: {1})',
   "With --shell, only kafka-lab, Kafka's tools and the script's exit code are judged.":
     '--shell에서는 kafka-lab, Kafka 도구, 스크립트의 종료 코드만 판정합니다.',

@@ -7,7 +7,7 @@ import { type Container, type Project, profilesOf } from '../../../sim/model/con
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { defaultFiles, defaultOverrides, isEnabled } from '../../otherClusters/compose/composeFiles';
 import { type DockerLine, type OptionTable, type ParsedWords, parseWords } from './commandLine';
-import { withToolsContainer } from './refusals';
+import { NotSimulated, withToolsContainer } from './refusals';
 
 export interface DockerContext extends CliContext {
   /** Says on a terminal which settings of the running nodes have no effect here. */
@@ -122,7 +122,7 @@ export function isSimulated({ program }: Pick<Container, 'program'>): boolean {
 export function requireSimulated(container: Pick<Container, 'program' | 'name' | 'image'>, toolsFrom?: Project): void {
   if (isSimulated(container)) return;
   const refusal = ['kafka-lab does not simulate the container {0} ({1})', container.name, container.image] as const;
-  throw new CliRefusal(toolsFrom ? withToolsContainer(toolsFrom, refusal) : refusal);
+  throw new NotSimulated(toolsFrom ? withToolsContainer(toolsFrom, refusal) : refusal);
 }
 
 /** Twelve hexadecimal digits, as in `docker ps`. They depend only on the name, so that output is repeatable. */

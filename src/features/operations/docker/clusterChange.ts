@@ -4,8 +4,8 @@ import { composeMigrationMessage } from '../../../sim/model/composeFile';
 import { projectOf } from '../../../sim/model/containers';
 import type { ClusterView } from '../../../sim/model/turn';
 import { keepsMetadata, needsNewCluster } from '../../../sim/operations/containers';
-import { CliRefusal } from '../../common/command/context';
 import { isMigrating, type PlannedProject } from '../../otherClusters/compose/plannedProject';
+import { NotSimulated } from './refusals';
 
 /**
  * Refuses a change that Kafka would make with its data, but that the simulation could make only with a new cluster.
@@ -23,13 +23,13 @@ export function requireSimulatedChange(
   const staying = projectOf(view)!.containers.filter(({ name }) => !removedNames.includes(name));
   if (!keepsMetadata(staying, project, names)) return;
   if (project.containers.some(isMigrating))
-    throw new CliRefusal(['{0} {1}', ['No container was changed.'], composeMigrationMessage]);
+    throw new NotSimulated(['{0} {1}', ['No container was changed.'], composeMigrationMessage]);
   if (!hasUserData(view)) return;
   const change: Message =
     view.profile === profiles[project.profile]
       ? ["kafka-lab cannot change the voters or a node's role in a cluster that has data."]
       : ['kafka-lab cannot change a cluster that has data from {0} to {1}.', view.profile.id, project.profile];
-  throw new CliRefusal([
+  throw new NotSimulated([
     '{0} {1}',
     ['{0} {1}', ['No container was changed.'], change],
     ['To delete the old data: docker compose down -v (in a mounted folder: kafka-lab reset)'],

@@ -1,17 +1,17 @@
 import { stringify } from 'yaml';
 import { atLine, findingText, isRefusal } from '../../../sim/model/composeFile';
-import { CliRefusal } from '../../common/command/context';
 import { localized } from '../../common/command/language';
 import { printCode } from '../../common/command/printing/output';
 import { readComposeFiles, textOfFile } from '../../otherClusters/compose/composeFiles';
 import type { YamlValue } from '../../otherClusters/compose/yamlValues';
 import type { DockerCall } from './call';
+import { NotSimulated } from './refusals';
 
 /** `docker compose config`: the merged files with the values of their variables. */
 export function config(call: DockerCall): number {
   const { context, line, title } = call;
   const { options, operands } = call.parse(['--quiet -q', '--services', '--volumes', '--profiles']);
-  if (operands.length > 0) throw new CliRefusal(['kafka-lab does not simulate {0}', `${title} ${operands[0]}`]);
+  if (operands.length > 0) throw new NotSimulated(['kafka-lab does not simulate {0}', `${title} ${operands[0]}`]);
   const [file = call.project.file, ...overrides] = line.files.length > 0 ? line.files : call.findFiles();
   const source = readComposeFiles(call.context.invocation, file, textOfFile(file), { ...line, overrides });
   const { files, root, started } = source;

@@ -4,7 +4,7 @@ import { Collector } from '../../../host/shell/channels';
 import { clockOf } from '../../../host/shell/clock';
 import { parseGnuOptions, wholeNumber } from '../../../host/shell/commands/options';
 import { type Command, printError, printLines } from '../../../host/shell/context';
-import { CommandError, usageExitCode } from '../../../host/shell/errors';
+import { ShellLimit, usageExitCode } from '../../../host/shell/errors';
 import { jobBuiltins } from '../../../host/shell/jobs';
 import type { Container } from '../../../sim/model/containers';
 import { suggested } from '../../common/command/hints/suggestedCommand';
@@ -27,7 +27,7 @@ function kill({ name }: Container, localize: Localize): Command {
     if (/^-(?:S )?0 /.test(signal)) return 0;
     const verb = /STOP|19/.test(signal) ? 'pause' : 'stop';
     const message = ['kafka-lab does not simulate {0}', 'kill 1'] as const;
-    throw new CommandError(localize(['{0}. For a similar effect: {1}', message, suggested`docker ${verb} ${name}`]));
+    throw new ShellLimit(localize(['{0}. For a similar effect: {1}', message, suggested`docker ${verb} ${name}`]));
   };
 }
 
@@ -37,7 +37,7 @@ const cubRetryMs = 1000;
 /** Confluent's `cub kafka-ready`. It asks through one of Kafka's tools, so that undo and links need no code for it. */
 function cub(localize: Localize): Command {
   return async (context, [command, ...args]) => {
-    const usage = new CommandError(localize(['kafka-lab simulates only this form: {0}', cubUsage]), usageExitCode);
+    const usage = new ShellLimit(localize(['kafka-lab simulates only this form: {0}', cubUsage]), usageExitCode);
     if (command !== 'kafka-ready') throw usage;
     const longNames = { bootstrap_broker_list: 'b', zookeeper_connect: 'z', config: 'c', security_protocol: 's' };
     const { options, operands } = parseGnuOptions(args, 'b:c:s:z:', longNames);

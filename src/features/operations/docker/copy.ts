@@ -10,6 +10,7 @@ import { writeUserFile } from '../../common/command/arguments/outputFile';
 import { CliRefusal } from '../../common/command/context';
 import type { DockerCall } from './call';
 import { ContainerFiles } from './containerFiles';
+import { NotSimulated } from './refusals';
 
 /** CONTAINER:PATH. A single letter is a drive of Windows. */
 const inContainer = /^(\w[\w.-]+):(.+)$/s;
@@ -21,7 +22,7 @@ export function copy(call: DockerCall): number {
   const [source, target] = [inContainer.exec(from), inContainer.exec(to)];
   const [, name = '', inner = ''] = source ?? target ?? [];
   if (operands.length !== 2 || !source === !target || operands.includes('-'))
-    throw new CliRefusal([
+    throw new NotSimulated([
       '{0} copies one file between a container and this computer, such as: {0} client.properties kafka:/tmp',
       call.title,
     ]);

@@ -4,6 +4,7 @@ import { isBroker, isConsideredAlive } from '../../../sim/model/liveness';
 import { CliRefusal } from '../../common/command/context';
 import { printCode } from '../../common/command/printing/output';
 import type { DockerCall } from './call';
+import { NotSimulated } from './refusals';
 
 const fields: Readonly<Record<string, (container: Container, call: DockerCall) => string | boolean>> = {
   '.State.Running': (container) => isUp(container),
@@ -36,7 +37,10 @@ function filled(call: DockerCall, format: string, container: Container): string 
 
 function notSimulated(): CliRefusal {
   const names = Object.keys(fields).map((name) => `{{${name}}}`);
-  return new CliRefusal(['kafka-lab simulates docker inspect only for containers, with -f and {0}', names.join(', ')]);
+  return new NotSimulated([
+    'kafka-lab simulates docker inspect only for containers, with -f and {0}',
+    names.join(', '),
+  ]);
 }
 
 /** The check's command never runs. A broker counts as healthy while it is a member of the cluster. */

@@ -14,6 +14,7 @@ import { CliRefusal } from '../../common/command/context';
 import { localized } from '../../common/command/language';
 import type { DockerCall } from './call';
 import type { OptionTable } from './commandLine';
+import { NotSimulated } from './refusals';
 
 type Operation = typeof stopContainers | typeof killContainers;
 
@@ -90,7 +91,7 @@ export async function changeState(call: DockerCall, command: keyof typeof stateC
 
 function operationOfSignal({ title }: DockerCall, signal: string): Operation {
   const operation = signalOperations.find(([names]) => names.test(signal))?.[1];
-  if (!operation) throw new CliRefusal(['kafka-lab does not simulate {0}', `${title} --signal ${signal}`]);
+  if (!operation) throw new NotSimulated(['kafka-lab does not simulate {0}', `${title} --signal ${signal}`]);
   return operation;
 }
 

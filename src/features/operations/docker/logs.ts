@@ -9,6 +9,7 @@ import { CliRefusal } from '../../common/command/context';
 import { localized } from '../../common/command/language';
 import { readerOf } from '../../views/logs';
 import type { DockerCall } from './call';
+import { NotSimulated } from './refusals';
 
 /** `docker logs` and `docker compose logs` */
 export async function logs(call: DockerCall): Promise<number> {
@@ -20,7 +21,7 @@ export async function logs(call: DockerCall): Promise<number> {
   const selected = call.select(operands);
   const containers = selected.filter(({ program, exit }) => program.kind === 'kafka' || exit?.output !== undefined);
   if (containers.length === 0 && selected[0])
-    throw new CliRefusal(['kafka-lab simulates only the logs of Kafka, not those of {0}', selected[0].name]);
+    throw new NotSimulated(['kafka-lab simulates only the logs of Kafka, not those of {0}', selected[0].name]);
   const tail = options.get('--tail')?.at(-1) ?? '';
   const kept = /^\d+$/.test(tail) ? Number(tail) : Number.POSITIVE_INFINITY;
   const width = Math.max(...containers.map(({ name }) => name.length));

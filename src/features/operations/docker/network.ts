@@ -6,7 +6,7 @@ import { CliRefusal } from '../../common/command/context';
 import { suggestedLine } from '../../common/command/hints/suggestedCommand';
 import { type DockerCall, requireSimulated } from './call';
 import { daemonError } from './lifecycle';
-import { notSimulated } from './refusals';
+import { NotSimulated, notSimulated } from './refusals';
 
 /** What the compose file calls the network with this name in Docker. @throws CliRefusal */
 export function networkNamed({ project }: DockerCall, name: string): string {
@@ -43,7 +43,7 @@ export function changeConnection(call: DockerCall): number {
   requireSimulated(container);
   const isMember = networksOf(container).includes(key) && !container.usesHostNetwork && !container.sharesNetworkOf;
   if (!isMember && isConnect)
-    throw new CliRefusal(
+    throw new NotSimulated(
       offering('outage', [
         'Add {0} to the networks of {1} in the file, then: docker compose up -d',
         key,

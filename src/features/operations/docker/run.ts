@@ -9,7 +9,7 @@ import { mountOf } from '../../otherClusters/compose/services';
 import { type DockerCall, requireSimulated } from './call';
 import { execOptions, runIn } from './exec';
 import { networkNamed } from './network';
-import { notSimulated, withSubstitute } from './refusals';
+import { NotSimulated, notSimulated, withSubstitute } from './refusals';
 
 const runOptions = [
   ...['--network --net=', '--volume -v=', '--entrypoint=', '--detach -d', '--add-host='],
@@ -35,7 +35,7 @@ export function run(call: DockerCall): Promise<number> {
     : ofImage(call, source, owner ? 'bridge' : given);
   const words = [...(options.get('--entrypoint')?.slice(-1).filter(Boolean) ?? []), ...command];
   if (words.length === 0 || options.has('--detach'))
-    throw new CliRefusal(
+    throw new NotSimulated(
       offering('outage', [
         '{0} runs only a tool or a shell in the foreground. Add other containers to {1}, then: docker compose up -d',
         title,
@@ -52,7 +52,7 @@ function ofImage(call: DockerCall, image: string, network: string): Template {
   const tools = (kafka ?? zooKeeperImageOf(image))?.tools;
   if (tools) return { image, family: kafka?.family, tools, mounts: [], network: networkNamed(call, network) };
   const refusal = ['kafka-lab does not simulate {0}', `${call.title} ${image}`] as const;
-  throw new CliRefusal(
+  throw new NotSimulated(
     withSubstitute(refusal[1], refusal, ['{0}. Real programs can connect to: kafka-lab serve', refusal]),
   );
 }

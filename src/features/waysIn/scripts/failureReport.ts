@@ -54,10 +54,12 @@ export function reportOf(result: TestResult, translate: Translator): readonly Re
   return report.lines[0] === gap ? report.lines.slice(1) : report.lines;
 }
 
-/** Why a script may have passed without doing its job. */
-export function notesOn({ failure, hasNoCalls, notes = [] }: TestResult): readonly Phrase[] {
-  if (!hasNoCalls || failure) return notes;
-  return [...notes, ["Note: the script has called neither kafka-lab nor one of Kafka's tools."]];
+/** How to get past the failure, or why a script may have passed without doing its job. */
+export function notesOn({ failure, errors = [], notes = [] }: TestResult): readonly Phrase[] {
+  // A script that exits after an error, as with `set -e`, has that error's way on.
+  const finding =
+    failure?.message === undefined ? errors.find((each) => failure && isSamePlace(each, failure)) : failure;
+  return finding?.wayOn ? [finding.wayOn, ...notes] : notes;
 }
 
 function isSamePlace({ place: one }: Finding, { place: other }: Finding): boolean {

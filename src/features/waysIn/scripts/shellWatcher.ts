@@ -2,6 +2,7 @@ import { shortened } from '../../../base/text/columns';
 import { type CommandResult, meansCannotRun } from '../../../base/text/commandResult';
 import { firstNames, type Message, type Phrase } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
+import type { Handling } from '../../../host/shell/outcomes';
 import type { Obstacle, ScriptWatcher, Site } from '../../../host/shell/scriptWatcher';
 import { syntaxOf } from '../../../kafka/tools/readToolCall';
 import { adviceForServers, shellAdvice, standInAdvice } from '../../common/command/scripts/setUpAdvice';
@@ -36,7 +37,6 @@ export class ShellWatcher implements ScriptWatcher {
   private readonly unsetNames = new Set<string>();
   private killedJob: string | undefined;
   private hasEnded = false;
-  private hasFailedInList = false;
   ending: Pick<Finding, 'place' | 'clusterProblem'> = {};
   private readonly searchedCommands = new Set<string>();
   private printingSite: Site | undefined;
@@ -72,7 +72,6 @@ export class ShellWatcher implements ScriptWatcher {
   /** See `ScriptEnd`. */
   get notesForFailure(): readonly Phrase[] {
     const notes: Phrase[] = [];
-    if (this.hasFailedInList) notes.push(['Note: || and && handle no failure inside a function or a file. Use if.']);
     const unset = [...this.unsetNames];
     // Names in lower case are the script's own, and not those of its environment.
     const variables = unset.filter((name) => /^[A-Z]/.test(name));
@@ -113,15 +112,22 @@ export class ShellWatcher implements ScriptWatcher {
     if (place && mayPrint && site !== this.printingSite) this.output.mark(() => place, { isSilent: true });
   }
 
-  noteUnhandled(result: CommandResult, site: Site | undefined, isBeforeAnd: boolean): boolean {
-    this.hasFailedInList ||=
-      site?.isCalledInList === true && result.exitCode !== 0 && !result.problems.some(meansCannotRun);
-    const problems = result.problems.map((each) => ({
-      ...each,
-      advice: each.advice ?? adviceForFile(each.missingFile),
-    }));
-    this.verdict.noteUnhandled({ ...result, problems }, this.placeOf(site), isBeforeAnd);
-    return this.verdict.failure === undefined;
+  noteFailure(result: CommandResult, site: Site | undefined, handlingOf: () => Handling): void {
+    this.verdict.defer(() => {
+      const handling = handlingOf();
+      if (handling === 'handled') return;
+      const problems = result.problems.map((each) => ({
+        ...each,
+        advice: each.advice ?? adviceForFile(each.missingFile),
+      }));
+      this.verdict.noteUnhandled({ ...result, problems }, this.placeOf(site), wayOnAfter(result, handling));
+    });
+  }
+
+  noteLastChance({ problems }: CommandResult): boolean {
+    const { verdict } = this;
+    if (problems.some(verdict.isFatal)) verdict.judgeDeferred();
+    return verdict.failure === undefined;
   }
 
   noteObstacle(obstacle: Obstacle, site: Site | undefined): void {
@@ -160,6 +166,19 @@ export class ShellWatcher implements ScriptWatcher {
       this.ending = { place: this.placeOf(site) };
     else this.ending = { place: this.placeOf(site), clusterProblem: this.surroundings.clusterProblem() };
   }
+}
+
+/** Nothing handles a command that cannot run, and a failed assert is rarely on purpose. */
+function wayOnAfter({ problems, exitCode, errorStreams }: CommandResult, handling: Handling): Phrase | undefined {
+  const { severity } = problems[0]!;
+  if (severity === 'missing-input') return ['If the file may be missing, branch on the command, or add || true.'];
+  if (severity !== 'error' || problems.some(meansCannotRun)) return undefined;
+  if (exitCode !== 0) return ['If the error is on purpose, branch on the command, or add || true.'];
+  const way: Message = errorStreams
+    ? ['If the error is on purpose, branch on its text with 2>&1 | grep -q, or add || true.']
+    : ['If the error is on purpose, add || true.'];
+  if (handling === 'ignored') return way;
+  return ["The tool exits with 0 after this error, so the script's check does not see it. {0}", way];
 }
 
 function factsOf(obstacle: Obstacle): Partial<Finding> {

@@ -17,6 +17,7 @@ export function resultData(result: TestResult) {
       ...findingData(error),
     })),
     notes: notesOn(result).map(english),
+    asserts: result.assertCount ?? 0,
     golden: golden ?? null,
     updated: isUpdated === true,
     shell: result.isInBash ? 'bash' : 'built-in',

@@ -13,6 +13,7 @@ import { inBuiltInShell } from './inBuiltInShell';
 import { type DiffPart, outputDiff } from './outputDiff';
 import { runScript, type ScriptEnd, type ScriptResult, type TestScript } from './scriptRun';
 import type { PendingResult } from './testResult';
+import type { Finding } from './verdict';
 
 export interface ScriptOptions extends Pick<TestScript, 'profile' | 'limitMs' | 'args' | 'setUp' | 'language'> {
   /** Each one gives a run, until one fails. Undefined leaves the seed to the script. */
@@ -26,6 +27,8 @@ export interface ScriptOptions extends Pick<TestScript, 'profile' | 'limitMs' | 
 /** Of a failed script. */
 const shownOutputLines = 10;
 const maxShownLength = 500;
+
+const withoutCalls: Finding = { reason: ["calls neither kafka-lab nor one of Kafka's tools"] };
 
 /** @throws UnknownEncoding, ClusterFileError */
 export function readScript(path: string, limitMs: number): TestScript {
@@ -57,16 +60,20 @@ export async function testOneScript(context: CliContext, path: string, options: 
       errors,
       notes,
       sourcedFiles,
+      assertCount: verdict.assertCount,
       hasNoCalls: !verdict.hasCalledUs,
     };
     if (verdict.failure)
       return { ...result, failure: verdict.failure, lastFailed: verdict.lastFailed, lastOutput: lastLinesOf(end) };
     if (unexpected)
       return { ...result, failure: unexpected, isAcceptable: seed === undefined, lastOutput: lastLinesOf(end) };
+    if (!verdict.hasCalledUs) return { ...result, failure: withoutCalls, lastOutput: lastLinesOf(end) };
     // Another seed gives other ids and placements, so only the list of errors holds for it.
     if (seed !== undefined || (!saved && !update)) continue;
     const actual = { output: outputText(end.output.bytes), errors: errors.map(({ name }) => name).sort() };
-    const diff = saved && diffOf(saved, actual, end);
+    // The list may keep an error that the script now handles, until the next --update.
+    const isListed = (name: string) => update || actual.errors.includes(name) || !verdict.allErrorNames.has(name);
+    const diff = saved && diffOf({ ...saved, errors: saved.errors.filter(isListed) }, actual, end);
     if (diff?.length === 0) return { ...result, golden };
     if (update)
       return {

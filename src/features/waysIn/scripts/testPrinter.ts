@@ -127,10 +127,17 @@ export function leftOutNote(scripts: readonly string[]): Phrase {
 }
 
 function remarksOn(result: TestResult): readonly Phrase[] {
-  const { failure, seed, runs, golden, isUpdated } = result;
+  const { failure, seed, runs } = result;
   const remarks: Phrase[] = [failure?.reason ?? secondsPhrase(result.realMs)];
   if (seed !== undefined) remarks.push(failure || runs === 1 ? ['seed {0}', `${seed}`] : ['{0} seeds', runs]);
-  if (isUpdated) remarks.push(['wrote {0}', golden!]);
-  if (!failure && golden === undefined && seed === undefined) remarks.push(['no golden file']);
-  return remarks;
+  return failure ? remarks : [...remarks, ...groundsOf(result)];
+}
+
+/** What a pass rests on. We do not know the script's purpose, so "ok" claims no more than this. */
+function groundsOf({ assertCount = 0, golden, isUpdated, seed, profile }: TestResult): readonly Phrase[] {
+  const asserts: Phrase[] = assertCount === 0 ? [] : [assertCount === 1 ? ['1 assert'] : ['{0} asserts', assertCount]];
+  if (golden !== undefined && !isUpdated) return [...asserts, ['equal output']];
+  const checks: readonly Phrase[] = asserts.length > 0 ? asserts : [['checked only for errors']];
+  if (isUpdated) return [...checks, ['wrote {0}', golden!]];
+  return [...checks, seed === undefined && profile === undefined ? ['no golden file'] : ['output not compared']];
 }

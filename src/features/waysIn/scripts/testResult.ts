@@ -21,6 +21,8 @@ export interface TestResult {
   /** What the output was compared with. */
   readonly golden?: string | undefined;
   readonly isUpdated?: boolean;
+  /** See `Verdict`. It is that of the last run. */
+  readonly assertCount?: number;
   readonly isInBash: boolean;
   /** See `ScriptEnd`. */
   readonly notes?: readonly Phrase[];

@@ -1,6 +1,5 @@
 import { type KnownResult, meansCannotRun, type Problem } from '../../../base/text/commandResult';
 import type { Phrase } from '../../../base/text/phrase';
-import { shellText } from '../../../base/text/shell';
 
 /** A statement of a script. */
 export interface Place {
@@ -23,6 +22,8 @@ export interface Finding {
   readonly message?: Phrase | undefined;
   /** What would help. A line after its first one is a command. */
   readonly hint?: Phrase | undefined;
+  /** How the script can handle this error, if it is on purpose. */
+  readonly wayOn?: Phrase | undefined;
   /** The first line of `explain` at that moment. */
   readonly clusterProblem?: Phrase | undefined;
 }
@@ -42,11 +43,14 @@ export class Verdict {
   failure: Finding | undefined;
   /** The script itself, and not only its set-up, has called one of our commands. */
   hasCalledUs = false;
+  /** The runs of `assert` and `settle --until` that have held, without those of the set-up. */
+  assertCount = 0;
+  /** The names of all errors, also of those that the script has handled. */
+  readonly allErrorNames = new Set<string>();
   /** The latest of our commands, if it has failed. A script that exits after it often does so because of it. */
   lastFailed: Finding | undefined;
   private readonly errorsByName = new Map<string, ScriptError>();
-  /** The failures before `&&` by their command line, until the same command succeeds. */
-  private readonly awaited = new Map<string, () => void>();
+  private readonly deferred: (() => void)[] = [];
   private hasSetUpCluster = false;
 
   constructor(public isInSetUp: boolean) {}
@@ -61,7 +65,8 @@ export class Verdict {
     if (this.failure) return;
     this.hasCalledUs ||= !this.isInSetUp;
     this.lastFailed = problems[0] && findingOf(result, problems[0], place);
-    if (!problems[0] && exitCode === 0) this.awaited.delete(shellText(words));
+    for (const problem of problems) this.allErrorNames.add(nameOf(words, problem));
+    if (exitCode === 0 && !this.isInSetUp && isAssert(words)) this.assertCount++;
     if (words[0] !== 'kafka-lab' || words[1] !== 'init') return;
     if (this.isInSetUp) this.hasSetUpCluster ||= exitCode === 0;
     else if (this.hasSetUpCluster && problems[0]?.severity === 'error') {
@@ -70,42 +75,56 @@ export class Verdict {
     }
   }
 
-  /** Call it after `noteResult`, unless the script handles the failure. See `ScriptWatcher.noteUnhandled`. */
-  noteUnhandled(result: KnownResult, place: Place | undefined, isBeforeAnd = false): void {
+  /** Call it after `noteResult`, unless the script handles the failure. */
+  noteUnhandled(result: KnownResult, place: Place | undefined, wayOn?: Phrase): void {
     if (this.failure) return;
-    if (isBeforeAnd) {
-      this.awaited.set(shellText(result.words), () => this.noteUnhandled(result, place));
-      return;
-    }
-    const worst = result.problems.find(({ severity }) => severity !== 'error' || this.isInSetUp);
-    if (worst) return this.fail(findingOf(result, worst, place));
+    const worst = result.problems.find(this.isFatal);
+    if (worst) return this.fail({ ...findingOf(result, worst, place), wayOn });
     for (const problem of result.problems) {
-      const name = `${toolOf(result.words)}: ${problem.kind}`;
-      if (!this.errorsByName.has(name)) this.errorsByName.set(name, { ...findingOf(result, problem, place), name });
+      const name = nameOf(result.words, problem);
+      if (!this.errorsByName.has(name))
+        this.errorsByName.set(name, { ...findingOf(result, problem, place), wayOn, name });
     }
   }
 
+  /** For a failure that the script may still handle. `judge` runs when the script or its set-up is over. */
+  defer(judge: () => void): void {
+    this.deferred.push(judge);
+  }
+
+  /** No golden file can excuse it. */
+  isFatal = ({ severity }: Problem): boolean => severity !== 'error' || this.isInSetUp;
+
+  /** An earlier failure that the script has not handled comes first. */
   fail(finding: Finding): void {
+    this.judgeDeferred();
     this.failure ??= this.isInSetUp ? { ...finding, reason: ['in the set-up, {0}', finding.reason] } : finding;
   }
 
   endSetUp(): void {
-    this.judgeAwaited();
+    this.judgeDeferred();
     this.lastFailed = undefined;
     this.isInSetUp = false;
   }
 
   /** @param ending where the exit code comes from, and the state of the cluster there */
   endScript(exitCode: number, ending: Pick<Finding, 'place' | 'clusterProblem'> = {}): void {
-    this.judgeAwaited();
+    this.judgeDeferred();
     if (exitCode !== 0) this.fail({ ...ending, reason: ['exits with {0}', exitCode] });
     else if (this.isInSetUp) this.fail({ reason: ['exit ends the shell before the script has run'] });
   }
 
-  private judgeAwaited(): void {
-    for (const judge of this.awaited.values()) judge();
-    this.awaited.clear();
+  judgeDeferred(): void {
+    for (const judge of this.deferred.splice(0)) judge();
   }
+}
+
+const nameOf = (words: readonly string[], { kind }: Problem): string => `${toolOf(words)}: ${kind}`;
+
+/** An assert with --condition only answers a question. */
+function isAssert([name, command, ...args]: readonly string[]): boolean {
+  if (name !== 'kafka-lab' || args.some((word) => /^(?:--condition|--help|-h)$/.test(word))) return false;
+  return command === 'assert' || (command === 'settle' && args.some((word) => /^--until\b/.test(word)));
 }
 
 /** kafka-lab and docker count as one tool for each of their commands. */
@@ -117,8 +136,9 @@ function findingOf(result: KnownResult, problem: Problem, place: Place | undefin
   const { words, hint, clusterProblem } = result;
   const facts = { place, message: problem.message, hint: problem.advice ?? hint };
   // The state of the cluster is not the reason why a command cannot run.
-  if (meansCannotRun(problem) || problem.severity === 'missing-input')
-    return { ...facts, reason: ['a command cannot run'] };
+  if (meansCannotRun(problem)) return { ...facts, reason: ['a command cannot run'] };
+  if (problem.severity === 'missing-input') return { ...facts, reason: ['a file is missing'] };
+  if (problem.severity === 'unwanted-success') return { ...facts, reason: ['{0} should have failed', toolOf(words)] };
   const reason: Phrase = problem.severity === 'error' ? ['{0} has an error', toolOf(words)] : ['an assert fails'];
   return { ...facts, reason, clusterProblem };
 }

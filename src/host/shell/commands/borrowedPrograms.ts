@@ -5,6 +5,7 @@ import { Collector, nullChannel } from '../channels';
 import { type Command, type Context, chunksOf, inputOf, print, printError, readAll } from '../context';
 import { CommandError, FatalError, Signalled } from '../errors';
 import { justBash, utilityNames } from '../justBash';
+import { noteMissingFileIn } from '../leads';
 import { runText } from '../parse';
 import { rootedPath } from '../shellPaths';
 import { runToEnd, subshellOf } from '../subshell';
@@ -37,6 +38,7 @@ export async function runUtility(context: Context, name: string, typedArgs: read
 }
 
 async function show(context: Context, { output, errors, exitCode }: Outcome): Promise<number> {
+  noteMissingFileIn(context, errors);
   printError(context, errors);
   await print(context, output);
   return exitCode;

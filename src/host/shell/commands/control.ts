@@ -11,6 +11,7 @@ import {
   usageExitCode,
 } from '../errors';
 import { expandHereText } from '../expansion';
+import { noteLeave } from '../handling';
 import { runText } from '../parse';
 import { parseOptions, wholeNumber } from './options';
 import { source } from './scripts';
@@ -24,6 +25,7 @@ const leave =
     }
     const name = what === 'shell' ? 'exit' : 'return';
     const beforeTrap = what === 'shell' ? context.trap?.exitCode : undefined;
+    noteLeave(context, code !== undefined);
     if (code === undefined) throw new Leave(what, beforeTrap ?? context.state.exitCode);
     if (others.length > 0) throw new LineError(`${name}: too many arguments`);
     if (/^\s*[-+]?\d+\s*$/.test(code)) throw new Leave(what, Number(BigInt(code) & 0xffn));

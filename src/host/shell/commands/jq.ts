@@ -2,6 +2,7 @@ import { toText } from '../../../base/bytes';
 import { Collector, isTerminal } from '../channels';
 import { clockOf } from '../clock';
 import { type Command, chunksOf, inputOf, print, printError } from '../context';
+import { noteMissingFileIn } from '../leads';
 import { hostPath } from '../shellPaths';
 import { VisibleFiles } from '../visibleFiles';
 import { runJq } from './jqProgram';
@@ -33,7 +34,9 @@ export const jq: Command = async (context, args) => {
       isInputComplete,
     });
     await print(context, output.subarray(shown.output));
-    printError(context, toText(errors.subarray(shown.errors)));
+    const complaint = toText(errors.subarray(shown.errors));
+    noteMissingFileIn(context, complaint);
+    printError(context, complaint);
     shown = { output: output.length, errors: errors.length };
     return exitCode;
   };

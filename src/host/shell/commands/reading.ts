@@ -6,6 +6,7 @@ import { type Command, type Context, inputOf, printError } from '../context';
 import { CommandError, Unsupported } from '../errors';
 import { beforeZeroByte } from '../escapes';
 import { separatorsOf } from '../fields';
+import { noteStored } from '../leads';
 import { bytesOf, textOf } from '../rawBytes';
 import type { ShellState } from '../shellState';
 import { durationMs, parseOptions, wholeNumber } from './options';
@@ -111,8 +112,11 @@ const read: Command = async (context, args) => {
   const count = array === undefined ? names.length : Number.POSITIVE_INFINITY;
   const fields = count === 0 || options.has('N') ? [line] : splitLine(state, line, count, isRaw);
   const values = fields.map((field) => (isRaw ? field : field.replace(/\\(.?)/gs, '$1')));
-  if (array !== undefined) state.variables.setList((await requirePlace(context, array)).name, values);
-  else {
+  if (array !== undefined) {
+    const { name } = await requirePlace(context, array);
+    state.variables.setList(name, values);
+    noteStored(context, name, { isPart: false });
+  } else {
     for (const name of count === 0 ? ['REPLY'] : names)
       store(context, await requirePlace(context, name), values.shift() ?? '');
   }

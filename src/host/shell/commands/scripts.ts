@@ -63,7 +63,7 @@ function newShell(caller: Context, name: string): Context {
   }
   const channels = new Map(caller.channels);
   const { task, process, session, runner, scratchFiles, callDepth } = calledContext(caller, name);
-  const watch = caller.watch && { ...caller.watch, caller: caller.watch.site };
+  const watch = calledWatch(caller.watch);
   return { state, channels, task, process, session, runner, scratchFiles, callDepth, watch, loopDepth: 0 };
 }
 
@@ -89,7 +89,7 @@ export function optionsInFirstLine(script: string): string[] {
 }
 
 async function bash(caller: Context, args: readonly string[]): Promise<number> {
-  let context = newShell(caller, 'bash');
+  const context = newShell(caller, 'bash');
   const { state } = context;
   const given = [...args];
   while (startFileOption.test(given[0] ?? '')) given.shift();
@@ -111,7 +111,6 @@ async function bash(caller: Context, args: readonly string[]): Promise<number> {
     }
     text = await readScript(caller, first);
     beginScript(state, first);
-    context = { ...context, watch: calledWatch(caller.watch) };
     caller.session.watcher?.noteScriptFile(first, hostPath(state, first), /* isSourced */ false);
   } else if (isTerminal(caller.channels.get(0))) {
     throw new ShellLimit('this shell cannot start a second prompt. Name a script, or use -c', usageExitCode);
@@ -129,7 +128,8 @@ export const source: Command = async (caller, words) => {
   if (name === undefined) throw new CommandError('filename argument required', usageExitCode);
   const file = (caller.state.options.has('sourcepath') && findScript(caller.state, name)) || name;
   const text = await readScript(caller, file).catch((error: unknown) => {
-    throw error instanceof CommandError ? new CannotRun(error.message, error.exitCode, error.missingFile) : error;
+    const isUnreadable = error instanceof CommandError && error.missingFile === undefined;
+    throw isUnreadable ? new CannotRun(error.message, error.exitCode) : error;
   });
   caller.session.watcher?.noteScriptFile(file, hostPath(caller.state, file), /* isSourced */ true);
   return runSourced(caller, file, text, args);

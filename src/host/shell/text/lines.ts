@@ -2,15 +2,24 @@ import { concatBytes, toText } from '../../../base/bytes';
 import { Collector, type Source } from '../channels';
 import { type Context, chunksOf, inputOf, print, printError } from '../context';
 import { CommandError } from '../errors';
+import { noteSource } from '../leads';
 import { bytesOf, textOf } from '../rawBytes';
 import { openToRead } from '../redirections';
 import { noteCommandError } from '../watching';
 
 /** The name - stands for standard input. @throws CommandError */
 export function sourceNamed(context: Context, name: string): Source {
-  const source = name === '-' ? inputOf(context) : openToRead(context, name).source;
-  if (!source) throw new CommandError(`${name}: Bad file descriptor`);
-  return source;
+  if (name === '-') return inputOf(context);
+  try {
+    const { source } = openToRead(context, name);
+    if (!source) throw new CommandError(`${name}: Bad file descriptor`);
+    noteSource(context, source);
+    return source;
+  } catch (error) {
+    // Each program words this error itself.
+    if (error instanceof CommandError) noteCommandError(context, context.watch?.step.words[0] ?? '', error);
+    throw error;
+  }
 }
 
 /** The pieces of a file or of standard input, until the end or until the reader of the output has gone. */

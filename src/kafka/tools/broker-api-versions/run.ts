@@ -47,6 +47,7 @@ function* run(context: BasicContext, { bootstrapServer, commandConfig }: BrokerA
     const answer = brokerApis.ok
       ? apiVersionsText(context.profile.id, brokerApis.value)
       : `ERROR: ${throwableText(brokerApis.error)}`;
+    if (!brokerApis.ok) context.reportProblem?.({ thrown: brokerApis.error });
     context.out(`${nodeText(broker, clientVersions[context.profile.toolVersion])} -> ${answer}`);
   }
 }

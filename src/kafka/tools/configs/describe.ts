@@ -36,7 +36,9 @@ function* describeResources(
     validateNameIfTopic(context.profile, type, entityName);
   const existingNames = needsExistingNames ? yield* getOrExecutionException(() => entityNames(admin, type)) : [];
   if (entityName !== undefined && needsExistingNames && !existingNames.includes(entityName)) {
-    context.out(`The ${singularType} '${entityName}' doesn't exist and doesn't have dynamic config.`);
+    const message = `The ${singularType} '${entityName}' doesn't exist and doesn't have dynamic config.`;
+    context.reportProblem?.({ kind: 'EntityNotFound', message, needsNoHint: true });
+    context.out(message);
     return;
   }
   for (const name of entityName === undefined ? existingNames : [entityName]) {

@@ -19,6 +19,8 @@ import type { NewOffset } from './resetPlan';
 import { printTable } from './table';
 import type { OutputRules } from './versions';
 
+const isInactive = (state: string): boolean => state === 'Empty' || state === 'Dead';
+
 /** Runs --reset-offsets: calculates the new offsets, commits them unless it is a dry run, and prints them. */
 export function* resetOffsets(
   session: Session,
@@ -38,7 +40,7 @@ export function* resetOffsets(
     fetchDescriptions(session, { ...rules, refusesUnknownGroups: false }, ids),
   );
   for (const { group, state } of described) {
-    if (state !== 'Empty' && state !== 'Dead') {
+    if (!isInactive(state)) {
       printError(
         context,
         `Assignments can only be reset if the group '${group}' is inactive, but the current state is ${state}.`,
@@ -65,6 +67,10 @@ export function* resetOffsets(
     }
     results.set(group, inMapOrder(rules, inInsertionOrder(rules, options, calculated), capacity));
   }
+  const hasNoPartition = [...results.values()].every((offsets) => offsets.length === 0);
+  // The tool then prints an empty table. A group that is active has its own error.
+  if (hasNoPartition && described.every(({ state }) => isInactive(state)) && options.scenario?.kind !== 'from-file')
+    context.reportProblem?.({ kind: 'NothingReset', message: ['It has found no partition to reset.'], isSilent: true });
   if (options.export) {
     const isSingle = options.groups.length === 1;
     return context.out(

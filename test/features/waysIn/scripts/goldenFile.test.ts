@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { Project } from './project';
+import { anyCall, Project } from './project';
 
 /** The diff between the outputs of two scripts. */
 async function diffOf(before: string, after: string): Promise<readonly string[]> {
-  const project = new Project({ 'a.sh': before });
+  const project = new Project({ 'a.sh': `${anyCall}; ${before}` });
   await project.outputOf('a.sh');
-  project.write('a.sh', after);
+  project.write('a.sh', `${anyCall}; ${after}`);
   const [{ diff, passed }] = (await project.test('a.sh')) as [{ diff: readonly string[]; passed: boolean }];
   expect(passed).toBe(diff.length === 0);
   return diff;

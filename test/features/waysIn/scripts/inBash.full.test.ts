@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { spawn } from '../../../childProcess.mjs';
 import { projectFolder } from '../../../process/sandbox';
-import { createPay, longLoad, Project, server } from './project';
+import { ownChecks } from './ownChecks';
+import { anyCall, createPay, longLoad, Project, server } from './project';
 import { testSetUp } from './setUpCases';
 
 test("--shell runs a script in its real folder, with the user's programs and the simulated clock", async () => {
@@ -41,10 +42,16 @@ test.each([
 
 testSetUp('--shell');
 
+// The verdicts of the built-in shell on these scripts mean something only if their checks are right.
+test.each(ownChecks)('bash passes the check of $checked', async ({ checked }) => {
+  const project = new Project({ 'a.sh': `${createPay}\n${checked}\necho end` });
+  expect(await project.outputOf('a.sh', '--shell')).toMatch(/^end$/m);
+});
+
 test.each(['. ./lib.sh', 'source "$(dirname "$0")/lib.sh"', 'D=.; . $D/lib.sh'])(
   'with --shell, the file of %s is no test',
   async (line) => {
-    const project = new Project({ 'lib.sh': 'A=1', 'a.sh': line });
+    const project = new Project({ 'lib.sh': 'A=1', 'a.sh': `${line}; ${anyCall}` });
     expect(await project.test('lib.sh a.sh --shell')).toMatchObject([{ file: 'a.sh', passed: true }]);
   },
 );
@@ -60,7 +67,7 @@ test('with --shell and a compose file, an inner script does not run the set-up a
 });
 
 test('with --shell, a script that never ends fails, and a job that it leaves behind does not', async () => {
-  const project = new Project({ 'a.sh': 'tail -f /dev/null', 'b.sh': 'tail -f /dev/null &' });
+  const project = new Project({ 'a.sh': 'tail -f /dev/null', 'b.sh': `${anyCall}; tail -f /dev/null &` });
   expect(await project.test('a.sh --shell --timeout 2')).toMatchObject([
     { reason: expect.stringContaining('does not end') },
   ]);

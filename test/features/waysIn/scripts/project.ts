@@ -5,6 +5,9 @@ import { User } from '../../course/share/user';
 export const server = '--bootstrap-server localhost:9093';
 export const createPay = `kafka-topics ${server} --create --topic pay --replica-assignment 1:2:3`;
 
+/** A script without one of our commands fails. This one prints nothing. */
+export const anyCall = 'kafka-lab --version > /dev/null';
+
 /** It works for minutes without a pause. */
 export const longLoad = `kafka-producer-perf-test ${server} --topic t --num-records 20000000 \\
   --record-size 100 --throughput -1`;
@@ -63,4 +66,10 @@ export class Project extends User {
     if (!result!.passed) throw new Error(JSON.stringify(result));
     return this.read(script.replace(/\.sh$/, '.golden'));
   }
+}
+
+/** The result of a line that stands between other commands, so that its exit code is not the script's. */
+export async function resultOf(line: string, files: Readonly<Record<string, string>> = {}): Promise<TestData> {
+  const project = new Project({ 'a.sh': `${createPay} > /dev/null\n${line}\necho end\n`, ...files });
+  return (await project.test('a.sh'))[0]!;
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { shellText } from '../../../../src/base/text/shell';
 import { unlessFailed } from '../../../../src/base/unlessFailed';
-import { createPay, longLoad, Project, server, type TestData } from './project';
+import { anyCall, createPay, longLoad, Project, server, type TestData } from './project';
 import { testSetUp } from './setUpCases';
 
 const crash = `${createPay}\nkafka-lab broker kill 1\nsleep 600\ndate\nkafka-topics ${server} --describe\n`;
@@ -103,7 +103,7 @@ describe('a script', () => {
   });
 
   test('finds the files beside and above it, and changes only its copies', async () => {
-    const script = `set -e
+    const script = `set -e; ${anyCall}
       source "$(dirname "$0")/../../lib.sh"; greet
       cat own.txt ../labs/own.txt ../data/*.txt; ls ../data
       echo changed >> own.txt; cat ../labs/own.txt
@@ -148,12 +148,8 @@ describe('a script', () => {
     };
     const project = new Project({ ...files, 'lib/c.sh': '', 'z.sh': '. ./a.sh; . ./b.sh; . lib/c.sh; list' });
     const { stdout } = await project.run('kafka-lab test . --update');
-    expect(stdout).toMatch(/alone\.sh.*\n +Note: the script has called neither.*\n\n3 passed, 0 failed .*\n$/);
-    expect(project.files().filter((name) => name.endsWith('.golden'))).toEqual([
-      'alone.golden',
-      'b.golden',
-      'z.golden',
-    ]);
+    expect(stdout).toMatch(/^FAIL +alone\.sh +calls neither.*\n\n2 passed, 1 failed .*\n$/m);
+    expect(project.files().filter((name) => name.endsWith('.golden'))).toEqual(['b.golden', 'z.golden']);
   });
 
   test('can print the help of kafka-lab', async () => {
@@ -213,7 +209,7 @@ describe('nothing passes by accident:', () => {
   });
 
   test('a script that cannot be read fails, and the others still run', async () => {
-    const project = new Project({ 'a.sh': Uint8Array.of(0xb0, 0xa1), 'b.sh': 'true' });
+    const project = new Project({ 'a.sh': Uint8Array.of(0xb0, 0xa1), 'b.sh': anyCall });
     expect(await project.test('.')).toMatchObject([{ reason: expect.stringContaining('UTF-8') }, { passed: true }]);
   });
 });
@@ -263,7 +259,7 @@ test.each([
 });
 
 test('--junit keeps names and output as text', async () => {
-  const project = new Project({ 'a&b.sh': "printf '<b>\\033\\n'; exit 1", 'c.sh': 'true' });
+  const project = new Project({ 'a&b.sh': "printf '<b>\\033\\n'; exit 1", 'c.sh': anyCall });
   await project.test('. --junit new/out.xml');
   expect(project.read('new/out.xml').replace(/ time="[\d.]+"/g, '')).toBe(`<?xml version="1.0" encoding="UTF-8"?>
 <testsuites name="kafka-lab test" tests="2" failures="1" errors="0">

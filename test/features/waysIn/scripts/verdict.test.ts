@@ -1,11 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { createPay, Project, server, type TestData } from './project';
-
-/** The result of a line that stands between other commands, so that its exit code is not the script's. */
-async function resultOf(line: string, files: Readonly<Record<string, string>> = {}): Promise<TestData> {
-  const project = new Project({ 'a.sh': `${createPay} > /dev/null\n${line}\necho end\n`, ...files });
-  return (await project.test('a.sh'))[0]!;
-}
+import { createPay, Project, resultOf, server } from './project';
 
 const failing = "kafka-lab assert 'broker 1 stopped'";
 const stop = 'kafka-lab broker stop 1';
@@ -14,55 +8,11 @@ const consumer = `kafka-console-consumer ${server} --topic pay --from-beginning`
 const producer = `kafka-console-producer ${server} --topic pay`;
 const groups = `kafka-consumer-groups ${server}`;
 
-describe('a failed assert', () => {
-  test.each([
-    `${failing} > /dev/null 2>&1`,
-    `true && ${failing}`,
-    `${failing} && echo fine`,
-    `${failing} | cat`,
-    `${failing} | tee log || exit 1`,
-    `if ${failing} | cat; then :; fi`,
-    `${failing} & wait`,
-    `echo "$(${failing})"`,
-    `{ ${failing}; true; } || exit 1`,
-    `check() { ${failing}; }; check || true`,
-    `echo "${failing}" > inner.sh; bash inner.sh || true`,
-    `trap 'echo own trap $?' ERR; ${failing}`,
-    `for id in 1 2; do kafka-lab assert "pay-0 leader not $id" && break; done`,
-  ])('fails the test: %s', async (line) => {
-    expect((await resultOf(line)).reason).toBe('an assert fails');
+test('an assert with --condition is silent, and only answers', async () => {
+  const project = new Project({
+    'a.sh': `${failing} --condition; echo $?; ${stop}; ${failing} --condition; echo $?`,
   });
-
-  test.each([
-    `${failing} || echo expected`,
-    `${failing} && echo unexpected || echo expected`,
-    `timeout 5 ${failing} || true`,
-    `said=$(${failing}) || true`,
-    `set -o pipefail; ${failing} | cat || true`,
-    `! ${failing}`,
-    `if ${failing} | grep -q should; then :; fi`,
-    `until ${failing}; do ${stop}; done`,
-    `until [ "$(${failing} | wc -l)" = 0 ]; do ${stop}; done`,
-    `for i in 1 2; do ${failing} && break; ${stop}; done`,
-    `check() { ${failing}; true; }; if check; then :; fi`,
-    `check() { ${failing}; }; ! check`,
-    `check() { ${failing} || true; }; check && true`,
-  ])('is handled: %s', async (line) => {
-    expect((await resultOf(line)).reason).toBeNull();
-  });
-
-  test('inside a function before || gets the way to handle it', async () => {
-    expect((await resultOf(`check() { ${failing}; }; check || true`)).notes).toEqual([
-      expect.stringContaining('Use if'),
-    ]);
-  });
-
-  test('with --condition is silent, and only answers', async () => {
-    const project = new Project({
-      'a.sh': `${failing} --condition; echo $?; ${stop}; ${failing} --condition; echo $?`,
-    });
-    expect(await project.outputOf('a.sh')).toBe('1\n0\n');
-  });
+  expect(await project.outputOf('a.sh')).toBe('1\n0\n');
 });
 
 describe('a command that cannot run fails also after if, and names the way on:', () => {
@@ -93,8 +43,7 @@ describe('a command that cannot run fails also after if, and names the way on:',
     ['nc -z kafka1 9092', '--host-name kafka1'],
     [`${groups} --list --command-config /etc/client.properties`, 'absolute path'],
     ['kafka-server-start -daemon none.properties', 'none.properties'],
-    [`${producer} < none.txt`, 'none.txt'],
-    ['. ./none.inc', 'none.inc'],
+    ['./none.sh', 'none.sh'],
     ["eval 'if then'", 'syntax error'],
   ])('%s', async (line, text) => {
     const { reason, failure } = await resultOf(`if ${line}; then :; fi`);
@@ -105,11 +54,6 @@ describe('a command that cannot run fails also after if, and names the way on:',
   test("! before one of Kafka's tools expects it", async () => {
     const lines = `! kafka-topics --zookeeper localhost:2181 --list\n! echo a | ${producer} --broker-list x`;
     expect(await resultOf(lines)).toMatchObject({ reason: null, notes: [expect.stringContaining('a.sh:2')] });
-  });
-
-  test('a program that lacks its input fails, unless the script is ready for that', async () => {
-    expect((await resultOf(`cat none.txt | ${producer}`)).reason).toBe('a command cannot run');
-    expect((await resultOf('cat none.txt || true; grep a none.txt 2> /dev/null')).reason).toBeNull();
   });
 
   test('a program that the script only asks for gets a note', async () => {
@@ -135,8 +79,20 @@ describe('a tool', () => {
       `kafka-lab init --brokers 2 --broker-config offsets.topic.replication.factor=3; timeout 20 ${consumer}`,
       'kafka-console-consumer: CoordinatorNotAvailableException',
     ],
+    [
+      `kafka-console-consumer ${server} --topic pay --partition 7 --timeout-ms 9000`,
+      'kafka-console-consumer: UnknownTopicOrPartitionException',
+    ],
+    ...['--partition 0', '--group g'].map((option) => [
+      `${topics} --create --topic one --replica-assignment 1; ${stop}
+      kafka-console-consumer ${server} --topic one ${option} --timeout-ms 9000`,
+      'kafka-console-consumer: LeaderNotAvailableException',
+    ]),
+    [`${groups} --group g --all-topics --reset-offsets --to-earliest --execute`, 'kafka-consumer-groups: NothingReset'],
+    [`kafka-configs ${server} --describe --topic none`, 'kafka-configs: EntityNotFound'],
+    [`kafka-lab broker kill 1; kafka-broker-api-versions ${server}`, 'kafka-broker-api-versions: DisconnectException'],
     ['kafka-topics', 'kafka-topics: InvalidArguments'],
-    [`${starve}; echo a | ${producer} || true`, 'kafka-console-producer: NotEnoughReplicasException'],
+    [`${starve}; echo a | ${producer}`, 'kafka-console-producer: NotEnoughReplicasException'],
     [`${starve}; kafka-producer-perf-test ${load}`, 'kafka-producer-perf-test: TimeoutException'],
     [
       `${starve}; kafka-verifiable-producer ${server} --topic pay --max-messages 1`,
@@ -194,6 +150,8 @@ describe('in a container,', () => {
     [`docker exec k bash -c '${list} --describe --topic none; true'`, 'kafka-topics has an error'],
     ["docker exec k bash -c 'curl x; true' || true", 'a command cannot run'],
     ['docker stats || true', 'a command cannot run'],
+    ['docker inspect k', 'a command cannot run'],
+    ['docker run -d apache/kafka:4.1.0', 'a command cannot run'],
     ['docker stop none', 'docker stop has an error'],
   ])('the same rules hold: %s', async (line, reason) => {
     const result = await resultOf(`kafka-lab init --quiet --compose c.yml\n${line}`, { 'c.yml': compose });

@@ -3,9 +3,12 @@ import type { Profile, ProfileId } from '../../../../base/profiles/profile';
 import { profiles } from '../../../../base/profiles/profiles';
 import type { Subscription } from '../../../../base/protocol/clientNeeds';
 import type { Address } from '../../../../base/protocol/network';
+import type { TopicPartition } from '../../../../base/protocol/topicPartition';
 import { cannotRun, type Problem, undone } from '../../../../base/text/commandResult';
 import type { Message } from '../../../../base/text/phrase';
 import type { ParseOutcome } from '../../../../kafka/parsing/parseOutcome';
+import { noLeader } from '../../../../sim/model/cluster';
+import { findPartition } from '../../../../sim/model/findPartition';
 import type { ClusterView } from '../../../../sim/model/turn';
 import { adviceForServers } from '../scripts/setUpAdvice';
 import type { RequestTrace } from './requestTrace';
@@ -14,7 +17,7 @@ import type { RequestTrace } from './requestTrace';
 
 /** A consumer only warns while it retries. So its usual end hides that it could never begin to read. */
 export function obstacleOfConsumer(trace: RequestTrace, view: ClusterView | undefined): Problem | undefined {
-  const subscription = trace.consumer?.().subscription;
+  const { subscription, positions = [] } = trace.consumer?.() ?? {};
   const requests = trace.all.filter((entry) => entry.kind === 'exchange').map(({ apiKey }) => apiKey);
   if (!subscription || !view || requests.includes('Fetch')) return undefined;
   const lacksCoordinator =
@@ -22,8 +25,22 @@ export function obstacleOfConsumer(trace: RequestTrace, view: ClusterView | unde
   if (lacksCoordinator && trace.lacksAnswer)
     return undone('CoordinatorNotAvailableException', ['It has read nothing, because its group has no coordinator.']);
   const missing = namedTopicsOf(subscription).find((topic) => !view.topic(topic));
-  if (missing === undefined) return undefined;
-  return undone('UnknownTopicOrPartitionException', ['It has read nothing, because there is no topic {0}.', missing]);
+  if (missing !== undefined)
+    return undone('UnknownTopicOrPartitionException', ['It has read nothing, because there is no topic {0}.', missing]);
+  return obstacleOfPartitions(subscription.kind === 'partition' ? [subscription] : positions, view);
+}
+
+function obstacleOfPartitions(wanted: readonly TopicPartition[], view: ClusterView): Problem | undefined {
+  if (!wanted[0]) return undefined;
+  const name = `${wanted[0].topic}-${wanted[0].partition}`;
+  const partitions = wanted.map((each) => findPartition(view, each));
+  if (!partitions[0])
+    return undone('UnknownTopicOrPartitionException', [
+      'It has read nothing, because there is no partition {0}.',
+      name,
+    ]);
+  if (partitions.some((each) => each && each.leader !== noLeader)) return undefined;
+  return undone('LeaderNotAvailableException', ['It has read nothing, because {0} has no leader.', name]);
 }
 
 function namedTopicsOf(subscription: Subscription): readonly string[] {

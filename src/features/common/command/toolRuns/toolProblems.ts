@@ -17,7 +17,9 @@ import type { RequestTrace } from './requestTrace';
 export class ToolProblems {
   private parsed: ParseOutcome<unknown> | undefined;
   /** It is the message of a tool that fails without a report. */
-  lastLine: string | undefined;
+  private lastLine: string | undefined;
+  /** A tool reports a problem, and then prints it. */
+  private awaitsErrorLine = false;
 
   constructor(
     private readonly notes: ResultNotes,
@@ -29,6 +31,14 @@ export class ToolProblems {
     this.notes.printedError = refusalOf(parsed);
   }
 
+  noteLine(stream: 1 | 2, line: string): void {
+    const { errorStreams = [] } = this.notes;
+    const isError = stream === 2 || this.awaitsErrorLine;
+    if (isError && !errorStreams.includes(stream)) this.notes.errorStreams = [...errorStreams, stream];
+    this.awaitsErrorLine = false;
+    this.lastLine = line;
+  }
+
   notePrintedError(message: string): void {
     // A tool may log the exception of its parser again, with less information.
     if (this.parsed?.kind !== 'error') this.notes.printedError = message;
@@ -36,10 +46,11 @@ export class ToolProblems {
 
   report(problem: ToolProblem, profile: Profile): void {
     const { notes } = this;
+    this.awaitsErrorLine = !('isSilent' in problem);
     if ('missing' in problem) {
       notes.report(cannotRun(problem.missing, adviceForRelease(profile, problem.isIn)));
     } else if ('kind' in problem) {
-      if (!problem.needsNoHint) this.notePrintedError(problem.message);
+      if (!('isSilent' in problem || problem.needsNoHint)) this.notePrintedError(problem.message);
       notes.report(undone(problem.kind, problem.message));
     } else if ('fatal' in problem) {
       notes.exception = problem.fatal;
