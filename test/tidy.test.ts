@@ -168,6 +168,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/views/metrics': [...forCommands, 'features/views/status'],
   'features/views/picture': [
     ...forCommands,
+    'features/views/description',
     'features/views/status',
     'features/views/picture/cspHeader',
     'features/views/picture/server',

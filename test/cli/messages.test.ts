@@ -81,7 +81,7 @@ test('status shows what clients wait for, and until when', async () => {
   );
   const dead = await lastOutputOf('kafka-lab status');
   expect(dead).toMatch(/^a-0 is unavailable, and acks=all fails or waits in 1 more\./);
-  expect(dead).toContain('If nobody acts\n    In 9.0 s, writes and reads work again in a-0 and a-1.');
+  expect(dead).toContain('If nobody acts\n    In 9.0 s: a-0 and a-1 are under-replicated. Writes and reads work.');
   expect(dead).toMatch(/^a-0 .* leader 1 does not answer\na-1 .* acks=all waits/m);
   await lastOutputOf('kafka-lab clock advance 9s');
   expect(await lastOutputOf('kafka-lab status')).not.toContain('does not answer');

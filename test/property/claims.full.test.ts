@@ -1,8 +1,10 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { isLong, printFigure } from '../long';
 import { seed } from '../seed';
 import { judgeWalk } from './claims/judge';
+import { firstLineAfter, shownStates } from './claims/laterStateClaims';
 import { servers } from './claims/layouts';
+import { Probe } from './claims/probe';
 import { Verdicts } from './claims/verdicts';
 import { fixedWalk, uncleanElection, type Walk, walkOf, walkWithoutThirdVoter } from './claims/walks';
 
@@ -122,6 +124,18 @@ test('a run finds a field that no judge reads, and an obstacle that no walk draw
   verdicts.drawn.add('cut');
   expect(verdicts.undrawnObstacles()).toContain('catching-up');
   expect(verdicts.undrawnObstacles()).not.toContain('cut');
+});
+
+test('the sentence below a fix is false for its steps in reverse order, and with a further step', async () => {
+  const walk = fixedWalk('--profile 3.9-zk', '1:2', 'produce t a1, broker stop 1, broker stop 2, fault lose-disk 2');
+  const cluster = new Probe(walk.judged);
+  onTestFinished(() => cluster.remove());
+  for (const line of walk.lines) await cluster.run(line);
+  const fix = (await shownStates(cluster)).ofFixes.find(({ commands }) => commands.length > 1)!;
+  const after = (commands) => firstLineAfter(cluster, { ...fix, commands });
+  expect(await after(fix.commands)).toBe(fix.sentence);
+  expect(await after(fix.commands.toReversed())).not.toBe(fix.sentence);
+  expect(await after([...fix.commands, ['kafka-lab', 'fault', 'lose-disk', '1']])).not.toBe(fix.sentence);
 });
 
 test('a loss does not name an election that has only waited for a controller', async () => {

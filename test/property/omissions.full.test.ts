@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { noChange } from '../../src/features/views/description/forecast';
 import { isLong } from '../long';
 import { seed } from '../seed';
 import { Probe } from './claims/probe';
@@ -18,7 +19,7 @@ async function afterWalk(walk: Walk, action: (cluster: Probe, statement: Stateme
   }
 }
 
-const withoutForecast = (statement: Statement): Statement => ({ ...statement, forecast: { changes: [] } });
+const withoutForecast = (statement: Statement): Statement => ({ ...statement, forecast: noChange });
 const minIsr = '--config min.insync.replicas=2';
 const allowUnclean =
   'kafka-configs --bootstrap-server localhost:9094 --alter --topic t --add-config unclean.leader.election.enable=true';
@@ -68,6 +69,19 @@ describe('the judge finds a known omission, and none in the present screens', ()
       fixedWalk('--profile 3.9-zk', '2,3,3', 'broker stop 2, broker kill 3'),
       (statement) => ({ ...statement, status: `Offline: 1 of 3 partitions.\n${statement.status}` }),
       [expect.stringContaining('explain does not begin with'), 'first line: 3 partitions fail'],
+    ],
+    [
+      'a group that cannot read',
+      fixedWalk(
+        '--profile 2.8-zk --broker-config min.insync.replicas=3',
+        '1:2 --config min.insync.replicas=1',
+        'produce t a1, broker stop 3',
+      ),
+      (statement) => {
+        const [status, explain] = [statement.status, statement.explain].map((text) => text.replace(/, but .*/, '.'));
+        return { ...statement, status: status!, explain: explain! };
+      },
+      ['first line: group g cannot read'],
     ],
     [
       'the empty disk and the paused replica',

@@ -104,26 +104,12 @@ async function judgeSameRepairs({ cluster, answer, expect }: PartitionHearing, o
   const ofLine: readonly Diagnosis[] = (await cluster.json(`explain --line ${line}`)).diagnoses;
   const expected = answer.waysOut.map(({ command, then = [] }) => [command, ...then]);
   for (const { subject, repairs, troubles = [] } of [...ofCluster, ...ofLine]) {
-    if (subject !== cluster.name) continue;
+    // A fix for several partitions has other steps than one for this partition. judgeLaterStates runs it.
+    if (subject !== cluster.name || troubles.some((each) => each.partition !== subject)) continue;
     const offered = repairs.filter(({ kind }) => kind !== 'earlier-id').map(({ commands }) => commands);
-    const isAboutOthersToo = troubles.some((each) => each.partition !== subject);
-    const areSame = isAboutOthersToo
-      ? addsOnlySteps(offered, expected)
-      : JSON.stringify(offered) === JSON.stringify(expected);
+    const areSame = JSON.stringify(offered) === JSON.stringify(expected);
     expect('all pages have the same repairs', areSame, { offered, expected });
   }
-}
-
-type Fix = Diagnosis['repairs'][number]['commands'];
-
-/** A fix for several partitions can have further steps and brokers, which only the other partitions need. */
-function addsOnlySteps(forSeveral: readonly Fix[], forOne: readonly Fix[]): boolean {
-  const includes = (longer: Fix, shorter: Fix) =>
-    shorter.every((step) => longer.some((words) => step.every((word) => words.includes(word))));
-  return (
-    forOne.every((own) => forSeveral.some((each) => includes(each, own))) &&
-    forSeveral.every((each) => forOne.some((own) => includes(each, own)))
-  );
 }
 
 /** Rehearses the death of the judged partition's leader, and then lets it happen. */

@@ -5,6 +5,7 @@ import { judgeEffects, judgeImpossibleTopic, judgeLags, judgeSessions, judgeText
 import { judgeCauses, judgeRepairs, judgeSymptomEnds } from './diagnosisClaims';
 import { judgeClusterPage, judgeRehearsal } from './forecastClaims';
 import type { Hearing } from './hearing';
+import { judgeLaterStates } from './laterStateClaims';
 import {
   judgeBestFix,
   judgeCompleteReplica,
@@ -27,7 +28,7 @@ import { judgeIsrReasons, judgeMove, judgeStaleLeaders, judgeWrite, judgeWriteRe
 const clusterJudges = [judgeTexts, judgeSessions, judgeEffects, judgeLags, judgeFailedStarts, judgeNewTopic];
 const partitionJudges = [
   ...[judgeNextLeader, judgePreferredElection, judgeFixes, judgeBestFix, judgeCompleteReplica, judgeLeaderReason],
-  ...[judgeCauses, judgeSymptomEnds, judgeRepairs, judgeClusterPage, judgeRehearsal, judgeRestart],
+  ...[judgeCauses, judgeSymptomEnds, judgeRepairs, judgeClusterPage, judgeLaterStates, judgeRehearsal, judgeRestart],
   ...[judgeWrite, judgeWriteRecovery, judgeMove, judgeIsrReasons, judgeStaleLeaders, judgeImpossibleTopic],
   ...[judgeDisks, judgeRetention, judgeLossCounts, judgeHolders, judgeCommittedRecords, judgeLossReason],
 ];

@@ -51,6 +51,9 @@ export const claimKinds = {
   "a quotation is in the node's log": 'common',
   'a whole line gets the answer of its exception': 'common',
   'a new topic has the shown size': 'common',
+  // laterStateClaims.ts
+  'status begins as a fix has said': 'common',
+  'status begins as a forecast has said': 'common',
   // writeClaims.ts
   'a write succeeds': 'common',
   'a write fails': 'common',

@@ -1,14 +1,16 @@
-// Finds what `status` and `explain` leave out. It sends three requests to each partition, lets time pass on a copy, and
-// compares the results with the description. Then it looks for each part of the description on the screens.
+// Finds what `status` and `explain` leave out. It sends three requests to each partition, lets a group read, lets time
+// pass on a copy, and compares the results with the description. Then it looks for each part of that on the screens.
 
 import { toBytes } from '../../../src/base/bytes';
 import { partitionOfKey } from '../../../src/base/jvm/murmur2';
 import { english } from '../../../src/base/text/phrase';
+import { storedGroups } from '../../../src/features/common/findings/groups';
+import { type Answers, answersOf, type PartitionEffect } from '../../../src/features/common/findings/partitionEffect';
 import { describePartitions, partitionNames, usersTopics } from '../../../src/features/views/description/description';
-import { type Answers, answersOf, type PartitionEffect } from '../../../src/features/views/description/effect';
 import type { Forecast } from '../../../src/features/views/description/forecast';
 import { forecastLines } from '../../../src/features/views/description/forecastText';
 import type { StoredCluster } from '../../../src/sim/model/storedCluster';
+import { offsetsTopic } from '../../../src/sim/model/topicNames';
 import { servers } from '../claims/layouts';
 import type { Probe, Status } from '../claims/probe';
 
@@ -40,6 +42,8 @@ const probeAt = (cluster: Probe, name: string): Probe =>
 
 /** A follower of a new leader, and a link with a small delay, need less time, ms. */
 const patienceMs = 2000;
+/** A new member waits for the others, ms. */
+const groupPatienceMs = 5000;
 
 /** The leader knows best what it leads. Without one, any broker will do. */
 function targetOf(probe: Probe): string {
@@ -86,6 +90,8 @@ interface Future {
   readonly changes: ReadonlyMap<string, { readonly atMs: number; readonly effect: PartitionEffect }>;
   /** When each partition next loses an acknowledged record. */
   readonly losses: ReadonlyMap<string, number>;
+  /** When anything in the cluster changes next. */
+  readonly firstChangeMs: number;
 }
 
 function lostKeys(view: StoredCluster, name: string): readonly string[] {
@@ -101,7 +107,9 @@ function futureOf(cluster: Probe): Promise<Future> {
     const now = copy.read(effectsIn);
     const lostNow = copy.read((view) => new Map([...now.keys()].map((name) => [name, lostKeys(view, name)])));
     const [changes, losses] = [new Map(), new Map()];
+    let firstChangeMs = Infinity;
     copy.followChanges((view) => {
+      firstChangeMs = Math.min(firstChangeMs, view.nowMs);
       for (const [name, effect] of effectsIn(view)) {
         if (!now.has(name)) continue;
         if (effect !== now.get(name) && !changes.has(name)) changes.set(name, { atMs: view.nowMs, effect });
@@ -109,7 +117,7 @@ function futureOf(cluster: Probe): Promise<Future> {
           losses.set(name, view.nowMs);
       }
     });
-    return { changes, losses };
+    return { changes, losses, firstChangeMs };
   });
 }
 
@@ -134,8 +142,8 @@ function* missedChanges(
 ): Iterable<string> {
   const told = (name: string) => changes.filter((each) => partitionNames([each])[0] === name);
   for (const [name, { atMs, effect }] of future.changes) {
-    const next = told(name).find(({ effects }) => effects);
-    if (atMs <= knownUntilMs && (next?.atMs !== atMs || next.effects!.after !== effect))
+    const next = told(name).find(({ newEffect }) => newEffect);
+    if (atMs <= knownUntilMs && (next?.atMs !== atMs || next.newEffect !== effect))
       yield `forecast: ${name} is ${effect} after ${atMs - nowMs} ms`;
   }
   for (const [name, atMs] of future.losses) {
@@ -154,11 +162,37 @@ function* missedLines({ effects, forecast, status, explain }: Statement, nowMs: 
   const [first] = status.split('\n');
   if (!explain.startsWith(first!)) yield `first line: explain does not begin with "${first}"`;
   const failing = [...effects.values()].filter((effect) => answersOf[effect].acksAll !== 'confirmed').length;
-  if (failing > 0 && countIn(first!) !== failing) yield `first line: ${failing} partitions fail`;
+  if (failing > 0 && countIn(first!.split(' Also, ')[0]!) !== failing) yield `first line: ${failing} partitions fail`;
   for (const { text, atMs } of forecastLines(forecast, nowMs, usersTopics)) {
     if (atMs !== undefined && ![status, explain].every((screen) => screen.includes(english(text))))
       yield `screen: ${english(text)}`;
   }
+}
+
+/** A group that the walk has used must join and commit. If there is none, a new one must read. */
+async function* missedGroups(cluster: Probe, { effects, status }: Statement, future: Future): AsyncIterable<string> {
+  const { staleLeaders = [], faults } = await cluster.status();
+  const readable = [...effects].filter(([name, effect]) => effect === 'healthy' && !future.changes.has(name));
+  const hasRecords = ([name]: readonly [string, unknown]) => {
+    const { log } = probeAt(cluster, name).state();
+    return log.highWatermark > log.startOffset;
+  };
+  const name = readable.find(hasRecords)?.[0];
+  // A link can make one client fail and spare the next one.
+  if (!name || staleLeaders.length + faults.length > 0) return;
+  const group = cluster.read((view) => storedGroups(view)[0]?.group.id) ?? 'probe';
+  const hasOffsetsTopic = cluster.read((view) => view.topic(offsetsTopic) !== undefined);
+  if (group === 'probe' && hasOffsetsTopic) return;
+  const { out, endMs } = await probeAt(cluster, name).withCopy(async (copy) => {
+    await copy.write('1', copy.state().leader);
+    const options = `--group ${group} --from-beginning --max-messages 1 --timeout-ms ${groupPatienceMs}`;
+    return { ...(await copy.run(`kafka-console-consumer ${copy.target()} ${options}`)), endMs: copy.nowMs };
+  });
+  const [first] = status.split('\n');
+  const isToldToFail = /consumer groups cannot read|cannot join or commit|no controller is active/.test(first!);
+  if (future.firstChangeMs <= endMs) return;
+  if (out === '' && !isToldToFail) yield `first line: group ${group} cannot read`;
+  if (out !== '' && /consumer groups cannot read/.test(first!)) yield `first line: group ${group} can read`;
 }
 
 const faultWords = { 'slow-follower': 'slow', 'full-disk': 'full disk', cut: 'cut off', delay: 'slow link' };
@@ -196,6 +230,7 @@ export async function omissionsOf(cluster: Probe, statement: Statement): Promise
   const [future, status, { nowMs }] = [await futureOf(cluster), await cluster.status(), cluster];
   const found = [...missedChanges(statement.forecast, future, nowMs), ...missedLines(statement, nowMs)];
   for await (const each of wrongEffects(cluster, statement.effects, future)) found.push(each);
+  for await (const each of missedGroups(cluster, statement, future)) found.push(each);
   for await (const each of missedStates(cluster, statement.explain, status)) found.push(each);
   return [...found, ...unexplainedSteps(statement.explain, status)];
 }

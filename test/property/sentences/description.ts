@@ -9,13 +9,11 @@ import { holdsForAll, lacksReplicas, runs } from './trials';
 import { counted, duration, nodes, number, otherSentence, restOfLine, textLike, word } from './values';
 
 const subject = textLike('\\w+-\\d+(?: and \\w+-\\d+)?|(?:All |\\d+ of )?\\d+ partitions');
-const isForecast = ({ line }: Hearing): boolean => /^In \d/.test(line);
 
 /** The named partitions have the effect now. Of counted ones, one must have it. */
 const have = (effect: (now: Moment, partition: Partition) => Verdict | Promise<Verdict>) =>
   judge([subject], async (hearing, text) => {
     const { now } = hearing;
-    if (isForecast(hearing)) return undefined;
     const named = text.match(/\w+-\d+/g)?.map((name) => now.partition(name));
     if (named) return holdsForAll(named, (each) => effect(now, each));
     for (const each of now.allPartitions) if ((await effect(now, each)) !== false) return true;
@@ -119,6 +117,13 @@ export const descriptionJudges: Judges = {
     [],
     ({ now }) => !now.allPartitions.some(({ topic }) => topic === '__consumer_offsets'),
   ),
+  '{0} Also, {1}.': reservation,
+  '{0} cannot join or commit': judge([textLike('group \\S+|\\d+ groups')], ({ now }) => hasBlockedInternal(now)),
+  'broker {0} still tells its clients that it leads {1}': judge([number, subject], ({ now }, id, text) => {
+    const stale = (now.stored.staleLeaders ?? []).filter(({ broker }) => broker === id);
+    const names = stale.map(({ topic, partition }) => `${topic}-${partition}`);
+    return names.length > 0 && (text.match(/\w+-\d+/g) ?? []).every((name) => names.includes(name));
+  }),
   'clients cannot reach broker {0}': judge([number], ({ now }, id) => runs(now.node(id))),
   'the link is so slow that requests time out': partOfValue,
   'the cluster lacks {0}': judge(
@@ -149,13 +154,7 @@ export const descriptionJudges: Judges = {
     ({ now }, count) => count <= now.allPartitions.filter(isInternal).filter(lacksReplicas).length,
   ),
 
-  'In {0}, {1}': ofValue(duration, nextSentence),
-  'all replicas of {0} are in sync.': ofValue(subject),
-  'writes and reads work again in {0}.': ofValue(subject),
-  'broker {0} leads {1} after an unclean election.': ofValue(number, subject),
-  'broker {0} leads {1}, and writes and reads work again.': ofValue(number, subject),
-  'broker {0} wins an unclean election. Then {1}': ofValue(number, restOfLine),
-  'broker {0} leads. Then {1}': ofValue(number, restOfLine),
+  'In {0}: {1}': judgedBy('status begins as a forecast has said', duration, restOfLine),
   '{0} loses 1 acknowledged record.': ofValue(subject),
   '{0} loses {1} acknowledged records.': ofValue(subject, number),
   '{0} lose {1} acknowledged records.': ofValue(subject, number),

@@ -208,18 +208,12 @@ export const explainSentences = {
   '{0} The plan has only {1}, so ask again afterwards.':
     '{0} 이 계획에는 {1}만 들어 있으므로 적용한 뒤 다시 확인하세요.',
   '{0} The plan has {1} partitions.': '{0} 이 계획에는 파티션 {1}개가 들어 있습니다.',
-  '{0} recovering only later ({1})': '한참 뒤에야 복구되는 {0}({1})',
-  '{0} recovered': '복구된 {0}',
-  'Afterwards: {0}.': '그 뒤의 상태: {0}.',
-  'Afterwards: {0} partitions recovered, and none with a problem.':
-    '그 뒤의 상태: 파티션 {0}개가 복구되고, 문제가 있는 파티션은 없습니다.',
   'If you only wait, you lose {0} after an acknowledgement ({1}).':
     '기다리기만 하면 성공 응답을 받은 {0}{이/가} 유실됩니다({1}).',
   'It does not prevent the loss of {0} ({1}), which waiting loses too.':
     '그대로 둬도 유실되는 {0}({1})의 유실은 막지 못합니다.',
   'It deletes the last copy of {0} that the leader has lost ({1}). On a real cluster, copy the log first.':
     '리더에서 이미 유실된 {0}의 마지막 사본이 삭제됩니다({1}). 실제 클러스터라면 먼저 로그를 복사해 두세요.',
-  'Worse than before: {0}.': '전보다 나빠지는 곳: {0}.',
   'Less protected than before: {0} ({1}).': '전보다 보호가 약해지는 곳: {0}({1}).',
   'also print the history, the disks, all fixes and their outcomes': '이력, 디스크, 모든 해결 방법과 그 결과까지 출력',
   '{0} crashed at {1}': '{0}{이/가} {1}에 비정상 종료됨',
@@ -281,6 +275,4 @@ export const explainSentences = {
   'Settings, replicas and other fixes: {0}': '설정, 레플리카, 다른 해결 방법: {0}',
   'History, disks and other fixes: {0}': '이력, 디스크, 다른 해결 방법: {0}',
   'Who can lead:': '리더가 될 수 있는 브로커:',
-  'Careful: broker {0} lacks {1} ({2}), and may lead when it returns.':
-    '주의: 브로커 {0}에는 {1}{이/가} 없는데({2}), 돌아오면 리더가 될 수 있습니다.',
 } as const;

@@ -229,7 +229,6 @@ export const pageSentences = {
   'broker {0} unavailable': '브로커 {0} 사용 불가',
   'controller {0} unavailable': '컨트롤러 {0} 사용 불가',
   'offline: {0}': '오프라인: {0}',
-  'under min ISR: {0}': 'min ISR 미달: {0}',
   'under-replicated: {0}': '복제 부족: {0}',
   'no controller': '컨트롤러 없음',
   'broker {0} unreachable': '브로커 {0} 접속 불가',

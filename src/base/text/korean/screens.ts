@@ -65,21 +65,10 @@ export const screenSentences = {
   'the preferred leader does not lead {0}': '{0}의 리더가 선호 리더가 아님',
   'If nobody acts': '그대로 두면',
   '{0}, without the pending commands': '{0}(예약된 명령 제외)',
-  'In {0}, {1}': '{0} 뒤: {1}',
   'What happens after {0} is unknown. The dry run ended there.':
     '{0} 이후는 알 수 없습니다. 모의 실행이 거기서 끝났습니다.',
   'Unknown. No dry run was possible, as in a very large cluster.':
     '알 수 없습니다. 클러스터가 너무 크거나 해서 모의 실행을 하지 못했습니다.',
-  'all replicas of {0} are in sync.': '{0}의 모든 레플리카가 동기화됩니다.',
-  'writes and reads work again in {0}.': '{0}의 쓰기와 읽기가 다시 됩니다.',
-  'broker {0} leads {1} after an unclean election.': '언클린 선출로 브로커 {0}{이/가} {1}의 리더가 됩니다.',
-  'broker {0} leads {1}, and writes and reads work again.':
-    '브로커 {0}{이/가} {1}의 리더가 되고, 쓰기와 읽기가 다시 됩니다.',
-  'broker {0} wins an unclean election. Then {1}': '언클린 선출로 브로커 {0}{이/가} 리더가 됩니다. 그러면 {1}',
-  'broker {0} leads. Then {1}': '브로커 {0}{이/가} 리더가 됩니다. 그러면 {1}',
-  'broker {0} leads {1}.': '브로커 {0}{이/가} {1}의 리더가 됩니다.',
-  'the problem ends.': '문제가 끝납니다.',
-  'the preferred leader leads again.': '선호 리더가 다시 리더가 됩니다.',
   '{0} loses 1 acknowledged record.': '{0}에서 성공 응답을 받은 레코드 1개가 유실됩니다.',
   '{0} loses {1} acknowledged records.': '{0}에서 성공 응답을 받은 레코드 {1}개가 유실됩니다.',
   '{0} lose {1} acknowledged records.': '{0}에서 성공 응답을 받은 레코드 {1}개가 유실됩니다.',
@@ -96,7 +85,6 @@ export const screenSentences = {
   'For example {0}': '예: {0}',
   'Why, in {0}': '이유({0})',
   'It also ends this: {0}.': '함께 해결되는 문제: {0}.',
-  'The reason then: {0}.': '그 이유: {0}.',
   'the disk of broker {0} is empty': '브로커 {0}의 디스크가 비어 있음',
   '{0} exited with an error at {1}': '{0}{이/가} {1}에 오류로 종료됨',
   'a throttle would slow the replicas that return': '돌아오는 레플리카의 복제를 스로틀이 늦춤',
@@ -117,4 +105,14 @@ export const screenSentences = {
   'Done? {0}': '다 했으면: {0}',
   'Done? Type {0}': '다 했으면: {0}',
   '{0} has got more partitions': '{0} 토픽의 파티션 수 늘어남',
+  'In {0}: {1}': '{0} 뒤: {1}',
+  '{0} Also, {1}.': '{0} 주의: {1}.',
+  'broker {0} still tells its clients that it leads {1}':
+    '브로커 {0}{이/가} 클라이언트에게 아직 자신이 {1}의 리더라고 알림',
+  '{0} cannot join or commit': '{0}{이/가} 조인하거나 커밋할 수 없음',
+  'In a cluster of this size, ask: {0}': '클러스터가 커서 예측을 생략했습니다. 확인: {0}',
+  'min ISR {0} is capped at {1}': 'min ISR {0} 대신 {1} 적용',
+  'Careful: if broker {0} returns now, you lose {1} ({2}).':
+    '주의: 지금 브로커 {0}{이/가} 돌아오면 {1}{이/가} 유실됩니다({2}).',
+  'no other replica is in sync, so none can take over': '동기화된 다른 레플리카가 없어 리더를 넘겨받을 수 없음',
 } as const;

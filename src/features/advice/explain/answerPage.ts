@@ -11,17 +11,19 @@ import { explainCommand } from '../../common/command/hints/suggestedCommand';
 import { partitionDrawing } from '../../common/command/printing/partitionDrawing';
 import { coordinatorEffects } from '../../common/findings/effects';
 import { outageOf } from '../../common/findings/internalTopics';
+import type { TroubleEffect } from '../../common/findings/partitionEffect';
+import { fails } from '../../common/findings/partitionEffect';
 import { leadsInOldEpoch } from '../../common/findings/staleLeaders';
 import { effectGroups, partitionNames } from '../../views/description/description';
-import type { TroubleEffect } from '../../views/description/effect';
-import { effectReader, fails } from '../../views/description/effect';
 import { forecastLines } from '../../views/description/forecastText';
 import type { Description, Headline } from '../../views/description/headline';
+import { usersEffects } from '../../views/description/reach';
 import { effectLabel, internalLine, toneOf } from '../../views/description/wording';
 import { type DisplacedLeaders, displacedText, printDisplacedLeaders } from './cluster/displacedLeaders';
 import type { Diagnosis } from './diagnosis/diagnosis';
 import {
   joinedDiagnoses,
+  mostPressing,
   printDiagnoses,
   printDiagnosis,
   printForecast,
@@ -30,7 +32,7 @@ import {
 import { pendingNotes } from './diagnosis/pendingNotes';
 import { isOutage } from './diagnosis/troubles';
 import type { LeaderReasonBlock } from './partition/leaderReason';
-import { startRiskNotes } from './partition/startRisks';
+import { type StartLoss, startLossNotes } from './partition/startRisks';
 import type { ExplainPrinter } from './printer';
 import { blockIndent } from './printer';
 
@@ -46,8 +48,7 @@ export interface Answer {
   readonly calmFacts?: readonly Phrase[];
   readonly calmPartition?: Partition | undefined;
   readonly leaderReason?: LeaderReasonBlock | undefined;
-  /** The partitions that the user has asked about. */
-  readonly partitions: readonly Partition[];
+  readonly startLosses: readonly StartLoss[] | undefined;
   readonly notes: readonly Phrase[];
   /** Those of `notes` that tell of lost records. */
   readonly losses: readonly Phrase[];
@@ -64,9 +65,12 @@ interface Detail {
   readonly showsLeaderReason: boolean;
   readonly noteCount: number;
   readonly showsLongFixes: boolean;
-  readonly showsOtherPartitions: boolean;
+  readonly showsAlso: boolean;
   readonly maxFixes: number;
-  readonly showsMore: boolean;
+  readonly maxReasons: number;
+  readonly maxForecastLines: number;
+  readonly partsBlocks: boolean;
+  readonly isTerse: boolean;
 }
 
 const usualDetail: Detail = {
@@ -75,9 +79,12 @@ const usualDetail: Detail = {
   showsLeaderReason: true,
   noteCount: 3,
   showsLongFixes: true,
-  showsOtherPartitions: true,
+  showsAlso: true,
   maxFixes: Infinity,
-  showsMore: true,
+  maxReasons: Infinity,
+  maxForecastLines: Infinity,
+  partsBlocks: true,
+  isTerse: false,
 };
 
 /** What a long answer gives up, in this order. The first line, the forecast, an obstacle and a loss always stay. */
@@ -89,15 +96,17 @@ const cuts: readonly Partial<Detail>[] = [
   { noteCount: 0 },
 ];
 
-/** A window gives up more, so that the first line does not scroll away. */
+/** A window gives up more. The first line, one obstacle, one fix and the way to more always stay. */
 const cutsOfWindow: readonly Partial<Detail>[] = [
   ...cuts,
-  { showsDrawing: false },
-  { showsOtherPartitions: false },
+  { showsAlso: false },
   { maxFixes: 1 },
-  { showsMore: false },
-  { maxFixes: 0, showsMore: true },
-  { showsMore: false },
+  { showsDrawing: false },
+  { maxReasons: 1 },
+  { maxForecastLines: 1 },
+  { partsBlocks: false },
+  { isTerse: true },
+  { maxForecastLines: 0 },
 ];
 
 /** The line about Kafka's own topics does not say what clients lose. The groups have notes of their own. */
@@ -113,16 +122,17 @@ export function printAnswer(printer: ExplainPrinter, view: StoredCluster, answer
   const [first, ...others] = joinedDiagnoses(answer.diagnoses);
   const drawn = first ? partitionOf(view, first) : answer.calmPartition;
   const drawing = drawn ? drawingOf(printer, view, drawn) : [];
-  const forecast = forecastLines(description.forecast, view.nowMs, description.scope);
+  const forecast = {
+    lines: forecastLines(description.forecast, view.nowMs, description.scope),
+    knownUntilMs: description.forecast.knownUntilMs ?? Infinity,
+  };
   const opening = first ? openingOf(view, first, headline) : [];
   const isOneOfMany = drawn !== undefined && opening.length === 0 && headline.count > 1;
   const diagnosed = (isWhole ? answer.diagnoses : answer.diagnoses.slice(0, 1)).map(({ subject }) => subject);
   const rows = otherRows(description, first, diagnosed);
   const ofInternalTopics = drawn && isInternalTopic(drawn.topic) ? undefined : internalLine(description.internal);
   const explainsLeaders = !first && !printAdvice && answer.losses.length === 0 && displaced !== undefined;
-  // A fix that the window leaves out may have been the only warning of a loss.
-  const warningsFor = (isPriced: boolean) => startRiskNotes(view, answer.partitions, isPriced ? answer.diagnoses : []);
-  const [warnings, warningsWithoutFixes] = [warningsFor(true), printer.answerRows ? warningsFor(false) : []];
+  const warnings = startLossNotes(answer.startLosses ?? [], answer.diagnoses);
   const vital = new Set([...answer.losses, ...pendingNotes(view, answer.diagnoses)].map(phraseKey));
   const areInternalFailing = description.internal.some(({ effect }) => fails(effect));
   const blocked = areInternalFailing ? blockedTransactions(view) : [];
@@ -134,25 +144,26 @@ export function printAnswer(printer: ExplainPrinter, view: StoredCluster, answer
   const minorNotes = notes.filter((note) => !vital.has(phraseKey(note)));
 
   const print = (page: ExplainPrinter, detail: Detail): void => {
-    const { groupsRows, showsDrawing, noteCount, maxFixes, showsOtherPartitions } = detail;
+    const { groupsRows, showsDrawing, noteCount, maxFixes, maxReasons, maxForecastLines, showsAlso } = detail;
+    page.partsBlocks = detail.partsBlocks;
     // Its sentence goes on with the command that starts a broker.
     if (first?.kind === 'no-broker') printHeadline(page, first);
     else page.printPainted(headline.text, headline.tone);
     page.beginBlock();
     for (const fact of first || isWhole ? [] : (answer.calmFacts ?? [])) page.printText(fact, blockIndent);
     page.beginBlock();
-    const showsOpening = showsOtherPartitions || !drawn;
+    const showsOpening = showsDrawing || !drawn;
     for (const sentence of showsOpening ? opening : []) page.printText(sentence);
     if (first && isOneOfMany && showsDrawing) page.printHeading(['For example {0}', first.subject]);
     for (const row of showsDrawing ? drawing : []) page.printWholeLine(row);
     if (first) {
       printDiagnosis(page, first, {
-        ...{ isWhole, groupsRows, maxFixes, forecast },
+        ...{ isWhole, groupsRows, maxFixes, maxReasons, maxForecastLines, forecast, isTerse: detail.isTerse },
         insteadOfLongFix: detail.showsLongFixes ? undefined : more[1],
         drawnIds: showsDrawing ? (drawn?.replicas ?? []) : [],
         namesSubject: isOneOfMany ? !showsDrawing : opening.length > 0 && !showsOpening,
       });
-    } else printForecast(page, forecast);
+    } else printForecast(page, mostPressing(forecast.lines, maxForecastLines));
     if (leaderReason && detail.showsLeaderReason) {
       page.beginBlock(leaderReason.title);
       for (const sentence of leaderReason.sentences) page.printText(sentence, blockIndent);
@@ -166,20 +177,21 @@ export function printAnswer(printer: ExplainPrinter, view: StoredCluster, answer
     page.beginBlock();
     printAdvice?.(page);
 
-    printAlso(page, showsOtherPartitions ? rows : [], [
-      ...(Number.isFinite(maxFixes) ? warningsWithoutFixes : warnings),
+    const alsoNotes = [
+      ...warnings,
       ...notes.filter((note) => !minorNotes.includes(note)),
-      ...(ofInternalTopics && areInternalFailing && showsOtherPartitions ? [ofInternalTopics, ...blocked] : []),
+      ...(ofInternalTopics && areInternalFailing ? [ofInternalTopics, ...blocked] : []),
       ...minorNotes.slice(0, noteCount),
-    ]);
+    ];
+    if (showsAlso) printAlso(page, rows, alsoNotes);
     if (isWhole && displaced && !explainsLeaders) {
       page.beginBlock();
       page.printPainted(displacedText(displaced), 'warning');
       printDisplacedLeaders(page, displaced, view.nowMs);
     }
     page.beginBlock();
-    const hidden = minorNotes.length - noteCount;
-    if (!isWhole && detail.showsMore)
+    const hidden = minorNotes.length - noteCount + (showsAlso ? 0 : rows.length + alsoNotes.length);
+    if (!isWhole)
       page.printPainted(hidden > 0 ? ['More notes ({0}) and details: {1}', hidden, more[1]] : more, 'faint');
   };
   const { answerRows } = printer;
@@ -199,7 +211,7 @@ function openingOf(view: StoredCluster, diagnosis: Diagnosis, { says }: Headline
     return says === kind || says === 'coming-harm' ? [] : sentences;
   const partition = partitionOf(view, diagnosis);
   if (!partition || kind === 'waiting-move' || leadsInOldEpoch(view, partition)) return sentences;
-  if (says !== effectReader(view)(partition) && !(says === 'coming-harm' && kind === 'small-isr')) return sentences;
+  if (says !== usersEffects(view)(partition) && !(says === 'coming-harm' && kind === 'small-isr')) return sentences;
   return isInternalTopic(partition.topic) && isOutage(kind) ? [outageOf(partition.topic, subject)] : [];
 }
 

@@ -14,7 +14,8 @@ import { withOtherFolders } from '../../common/command/hints/noCluster';
 import { explainCommand } from '../../common/command/hints/suggestedCommand';
 import { userLanguage } from '../../common/command/language';
 import { inEnglish } from '../../common/command/printing/claimData';
-import { forecastOf, noChange } from '../../views/description/forecast';
+import { scopeOfPartition } from '../../views/description/description';
+import { noChange } from '../../views/description/forecast';
 import { explainBroker } from './cluster/brokerPage';
 import { explainCluster } from './cluster/clusterPage';
 import { displacedLeaders } from './cluster/displacedLeaders';
@@ -31,6 +32,7 @@ import { settingPages } from './glossary/settings';
 import { printTerm, type TermAnswer, termAnswer } from './glossary/termPage';
 import { explainLine, isKnownLine } from './logLines/lines';
 import type { ExplainOptions, PlanKind } from './options';
+import { outlookOf } from './outlook';
 import { explainPartition } from './partition/partition';
 import { printPartition } from './partition/partitionPage';
 import { ExplainPrinter } from './printer';
@@ -209,13 +211,14 @@ async function showPartition(context: CliContext, name: string, options: Explain
   const { format, lang, all: isWhole = false } = options;
   const printer = await ExplainPrinter.open(context, lang);
   const translate = format === 'json' ? english : printer.translate;
-  const forecast = format === 'json' ? noChange : await forecastOf(context);
-  const answer = await explainPartition(context, parsePartitionName(name)!, translate, { ...options, forecast });
+  const partition = parsePartitionName(name)!;
+  const outlook = format === 'json' ? noChange : await outlookOf(context, scopeOfPartition(partition));
+  const answer = await explainPartition(context, partition, translate, { ...options, forecast: outlook });
   if (format === 'json') return printEnvelope(context.print, 'explain', inEnglish(answer));
   const needsTrials = isWhole || answer.diagnoses.length === 0;
   const displaced =
-    answer.preferred && (await displacedLeaders(context, (each) => partitionText(each) === name, needsTrials));
-  return context.open().read((view) => printPartition(printer, view, answer, { isWhole, displaced, forecast }));
+    answer.preferred && (await displacedLeaders(context, (each) => partitionText(each) === name, needsTrials, format));
+  return context.open().read((view) => printPartition(printer, view, answer, { isWhole, displaced, outlook }));
 }
 
 function partitionExists(context: CliContext, name: string): boolean {

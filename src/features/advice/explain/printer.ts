@@ -39,6 +39,8 @@ export class ExplainPrinter {
   private readonly shown = new ShownCommands();
   private rowCount = 0;
   private needsGap = false;
+  /** False if the window is too low for blank lines. */
+  partsBlocks = true;
   /** Of the events that were printed since the last heading. */
   private causeHeadings: CauseHeadings | undefined;
 
@@ -66,7 +68,7 @@ export class ExplainPrinter {
 
   /** The next line begins a block. It gets a blank line above it, unless it is the first one. */
   beginBlock(title?: Phrase): void {
-    this.needsGap = this.rowCount > 0;
+    this.needsGap = this.partsBlocks && this.rowCount > 0;
     if (title) this.printPainted(title, 'heading');
   }
 

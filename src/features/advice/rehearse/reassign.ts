@@ -28,6 +28,7 @@ import type { ClusterView, Turn } from '../../../sim/model/turn';
 import { overwriteConfig } from '../../../sim/operations/copiedState';
 import { Reachability } from '../../../sim/story/reachability';
 import { fileBytes } from '../../common/command/arguments/fileBytes';
+import { partitionTotal } from '../../common/command/cluster/trialLimit';
 import { type CliContext, CliRefusal, causeOf } from '../../common/command/context';
 import { type RackTest, sharedRackTest } from '../../common/harm/sharedRack';
 import { replicaObstacle } from '../../common/obstacles/replicaObstacles';
@@ -204,7 +205,7 @@ function surveyPlan(view: StoredCluster, plan: string, { throttle }: ReassignOpt
     begin: { nowMs: view.nowMs, offset: view.past.nextOffset() },
     isLow: !!throttle && hasData && canBeUsedUpByWrites(view, throttle),
     isTiny: !!throttle && canBeUsedUp(view, throttle),
-    partitionCount: view.topics().reduce((sum, topic) => sum + view.partitionCount(topic), 0),
+    partitionCount: partitionTotal(view),
     knowledge,
     nodeIds: view.nodes().map(({ id }) => id),
     faults: [

@@ -5,9 +5,9 @@ import { effectiveMinIsr, hasActiveLeader } from '../../../sim/log/replication';
 import { clientPlaces } from '../../../sim/model/addresses';
 import type { Partition, Topic } from '../../../sim/model/cluster';
 import { LogConfig } from '../../../sim/model/logConfig';
-import { isIsrTooSmall } from '../../../sim/model/partitionHealth';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { Reachability } from '../../../sim/story/reachability';
+import { effectOfReplication, lacksIsr } from '../findings/partitionEffect';
 import { hangingFollowers } from '../obstacles/blockedWrites';
 import { writtenRecords } from './recordAspects';
 
@@ -80,17 +80,14 @@ function outageOf(view: StoredCluster, reachability: Reachability, partition: Pa
   if (!hasActiveLeader(view, partition)) return ['{0} has no working leader', name];
   if (clientPlaces.every((place) => reachability.whyUnreachable(place, view.node(partition.leader)!)))
     return ['no client can reach the leader of {0}', name];
+  if (!lacksIsr(effectOfReplication(view, partition))) return undefined;
   const minIsr = effectiveMinIsr(view, partition);
-  if (isIsrTooSmall(partition.isr, minIsr))
-    return ['the ISR size of {0} is {1}, but min.insync.replicas requires {2}', name, partition.isr.length, minIsr];
-  return undefined;
+  return ['the ISR size of {0} is {1}, but min.insync.replicas requires {2}', name, partition.isr.length, minIsr];
 }
 
 function waitOf(view: StoredCluster, partition: Partition): Phrase | undefined {
-  const [follower] = hangingFollowers(view, partition);
-  return follower === undefined
-    ? undefined
-    : ['a write to {0} waits for broker {1}', partitionText(partition), follower];
+  if (effectOfReplication(view, partition) !== 'waiting') return undefined;
+  return ['a write to {0} waits for broker {1}', partitionText(partition), hangingFollowers(view, partition)[0]!];
 }
 
 /** A compacted topic refuses records without a key. That matters only if its producers write such records. */

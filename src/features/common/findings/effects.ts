@@ -129,14 +129,15 @@ export function coordinatorEffects(view: StoredCluster, partitions: readonly Par
   const blocked = partitions.filter((each) => !storesState(view, each));
   if (blocked.length === 0) return [];
   const numbers = new Set(blocked.map(({ partition }) => partition));
-  const command = explainCommand(partitionText(blocked[0]!));
-  const withCommand = (text: Phrase): Phrase => (partitions.length > 1 ? ['{0} See: {1}', text, command] : text);
+  // Another partition can have another leader, another cause and another fix than that of the first name.
+  const withCommand = (text: Phrase, partition: number): Phrase =>
+    partitions.length > 1 ? ['{0} See: {1}', text, explainCommand(partitionText({ topic, partition }))] : text;
   if (topic === offsetsTopic) {
-    const names = storedGroups(view)
-      .filter(({ partition }) => numbers.has(partition.partition))
-      .map(({ group }) => group.id);
-    const text = withCommand(['Groups whose commits fail or wait: {0}.', nameList(names)]);
-    return names.length > 0 ? [{ kind: 'no-commits', names, text }] : [];
+    const groups = storedGroups(view).filter(({ partition }) => numbers.has(partition.partition));
+    if (groups.length === 0) return [];
+    const names = groups.map(({ group }) => group.id);
+    const text: Phrase = ['Groups whose commits fail or wait: {0}.', nameList(names)];
+    return [{ kind: 'no-commits', names, text: withCommand(text, groups[0]!.partition.partition) }];
   }
   const count = view.partitionCount(view.topic(topic)!);
   const names = view
@@ -148,7 +149,13 @@ export function coordinatorEffects(view: StoredCluster, partitions: readonly Par
     countPhrase(blocked.length, 'partition'),
     topic,
   ];
-  const text = withCommand(names.length > 0 ? ['{0} Transactional ids there: {1}.', fact, nameList(names)] : fact);
+  const text =
+    names.length > 0
+      ? withCommand(
+          ['{0} Transactional ids there: {1}.', fact, nameList(names)],
+          coordinatorPartition(names[0]!, count),
+        )
+      : withCommand(fact, blocked[0]!.partition);
   return [{ kind: 'no-transactions', names, text }];
 }
 

@@ -4,7 +4,8 @@ import { isConsideredAlive } from '../../../sim/model/liveness';
 import type { ClusterView } from '../../../sim/model/turn';
 import { brokersPhrase } from '../../../sim/story/basicEvents';
 import { explainCommand } from '../../common/command/hints/suggestedCommand';
-import { effectReader, fails } from '../description/effect';
+import { fails } from '../../common/findings/partitionEffect';
+import { usersEffects } from '../description/reach';
 import { type Finding, sentences } from './finding';
 import { type LeaderTeller, leaderList } from './leaders';
 import {
@@ -89,7 +90,7 @@ function namedFindings(
       continue;
     }
     const isrSentence = after.isr.length === 1 ? '{0} of {1} replicas is in sync.' : '{0} of {1} replicas are in sync.';
-    const effect = effectReader(view)(partition);
+    const effect = usersEffects(view)(partition);
     const hasRecovered = (before.hasNoLeader || before.refusesWrites) && !fails(effect);
     const facts: readonly (Phrase | false)[] = [
       hasNewLeader(group) ? election : leavers.length > 0 && leaving,

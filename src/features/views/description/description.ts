@@ -1,11 +1,12 @@
 import { groupBy } from '../../../base/protocol/perTopic';
-import { partitionText } from '../../../base/protocol/topicPartition';
+import { partitionText, type TopicPartition } from '../../../base/protocol/topicPartition';
 import type { ClusterNode, Partition } from '../../../sim/model/cluster';
 import type { StoredCluster, TopicOutline } from '../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../sim/model/topicNames';
 import type { ClusterView } from '../../../sim/model/turn';
-import type { PartitionEffect, TroubleEffect } from './effect';
-import { effectReader, partitionEffects } from './effect';
+import type { PartitionEffect, TroubleEffect } from '../../common/findings/partitionEffect';
+import { partitionEffects } from '../../common/findings/partitionEffect';
+import { usersEffects } from './reach';
 
 /** Partitions of one topic with the same replicas, leader, ISR and effect. */
 export interface AlikePartitions extends Pick<Partition, 'topic' | 'leader' | 'replicas' | 'isr'> {
@@ -21,9 +22,12 @@ export interface Scope {
 
 export const usersTopics: Scope = { hasTopic: (name) => !isInternalTopic(name) };
 
+export function scopeOfPartition({ topic, partition }: TopicPartition): Scope {
+  return { hasTopic: (name) => name === topic, partition };
+}
+
 /** Describes all partitions, except those of a topic that is being deleted. */
-export function describePartitions(view: StoredCluster): readonly AlikePartitions[] {
-  const effectOf = effectReader(view);
+export function describePartitions(view: StoredCluster, effectOf = usersEffects(view)): readonly AlikePartitions[] {
   const described: AlikePartitions[] = [];
   const sharesEffects = hasOnlyListedState(view);
   const outlines = new Map(view.topicOutlines().map((outline) => [outline.name, outline]));
@@ -78,6 +82,14 @@ export const partitionCount = (some: SomePartitions): number =>
 
 export const partitionNames = (some: SomePartitions): readonly string[] =>
   some.flatMap(({ topic, numbers }) => numbers.map((partition) => partitionText({ topic, partition })));
+
+/** The key is a name such as "pay-0". */
+export function effectsByName(described: readonly AlikePartitions[]): ReadonlyMap<string, PartitionEffect> {
+  const effects = new Map<string, PartitionEffect>();
+  for (const { topic, numbers, effect } of described)
+    for (const number of numbers) effects.set(`${topic}-${number}`, effect);
+  return effects;
+}
 
 /** All partitions with one effect. */
 export interface EffectGroup {

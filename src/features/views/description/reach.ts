@@ -5,6 +5,7 @@ import type { ClusterView } from '../../../sim/model/turn';
 import { clientPhrases, Reachability } from '../../../sim/story/reachability';
 import { clientPlace } from '../../../storage/sessions/clientPlace';
 import { requestTimeoutMs } from '../../common/command/cluster/clientReach';
+import { type EffectReader, effectReader } from '../../common/findings/partitionEffect';
 import type { ComposeAdvice } from '../../otherClusters/composeAdvice/advice';
 import { composeAdvice } from '../../otherClusters/composeAdvice/advice';
 
@@ -35,6 +36,11 @@ const hasAddressMistake = (view: ClusterView) =>
 /** Whether the user's clients reach this broker, and get its answers in time. */
 export function answersClients(view: ClusterView, id: number): boolean {
   return unreachableBroker(view, id).length === 0 && whyRequestsTimeOut(view, id) === undefined;
+}
+
+/** The effects of partitions for the user's clients. */
+export function usersEffects(view: ClusterView): EffectReader {
+  return effectReader(view, (id) => answersClients(view, id));
 }
 
 /** The advice that `status` prints. Undefined if the cluster has no compose file, or the file has no mistake. */

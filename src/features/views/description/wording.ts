@@ -1,10 +1,10 @@
 import type { Sentence } from '../../../base/text/korean/sentences';
 import type { Phrase } from '../../../base/text/phrase';
 import { countPhrase } from '../../../base/text/phrase';
+import type { TroubleEffect } from '../../common/findings/partitionEffect';
+import { fails } from '../../common/findings/partitionEffect';
 import type { EffectGroup, SomePartitions } from './description';
 import { partitionCount, partitionNames } from './description';
-import type { TroubleEffect } from './effect';
-import { fails } from './effect';
 
 interface Wording {
   readonly one: Sentence;

@@ -17,8 +17,11 @@ import { minIsrForWrites } from '../../../sim/rules/writes';
 import { zooKeeperProblem } from '../../../sim/story/zooKeeperFailure';
 import type { ReadOffsets } from '../../common/command/hints/lastRead';
 import type { BrokerOverview } from '../../common/findings/brokers';
+import { effectReader, fails } from '../../common/findings/partitionEffect';
 import type { PartitionOverview, PartitionScope } from '../../common/findings/partitions';
 import type { TopicCache } from '../../common/findings/topicCache';
+import { describePartitions, effectGroups, inScope, partitionCount, usersTopics } from '../description/description';
+import { effectLabel } from '../description/wording';
 import { type Alert, alertsOf } from '../status/alerts';
 import { type ClusterOverview, clusterOverview } from '../status/overview';
 import { type FollowerLag, followerLags, knownEnds } from './lags';
@@ -77,6 +80,8 @@ export interface Scene extends Omit<ClusterOverview, 'partitions'> {
   readonly brokers: readonly SceneBroker[];
   readonly partitions: readonly ScenePartition[];
   readonly alerts: readonly Alert[];
+  /** The partitions whose clients fail or wait although a leader is listed, by their effect. The worst comes first. */
+  readonly failures: readonly { readonly label: Phrase; readonly count: number }[];
   /** The latest log lines. Only the scene of the present has them. For the past, each `Frame` has its own lines. */
   readonly logLines?: readonly TailLine[];
   /** Real time at which the feed first saw the cluster's last command. Only the scene of the present has it. */
@@ -140,9 +145,24 @@ export function sceneOf(view: StoredCluster, scope: SceneScope = {}): Scene {
     brokers: sceneBrokers(overview, scope.replay?.containers ?? containersOf(view)),
     partitions,
     alerts: alertsOf(view, scope.countCache),
+    failures: failuresIn(view, scope),
     ...(overview.zooKeeperFailure && { zooKeeperProblem: zooKeeperProblem(overview.zooKeeperFailure) }),
     znodes: view.controller.znodes.isUp(view) ? znodesOf(view, scope.hasTopic) : [],
   };
+}
+
+function failuresIn(
+  view: StoredCluster,
+  { hasTopic = usersTopics.hasTopic, partition }: SceneScope,
+): Scene['failures'] {
+  // The picture has no client of its own. It marks a broker that clients cannot reach.
+  const described = describePartitions(
+    view,
+    effectReader(view, () => true),
+  );
+  return effectGroups(inScope(described, { hasTopic, partition }))
+    .filter(({ effect }) => fails(effect) && effect !== 'no-leader')
+    .map(({ effect, partitions }) => ({ label: effectLabel(effect), count: partitionCount(partitions) }));
 }
 
 function sceneBrokers(overview: ClusterOverview, containers: readonly Container[]): readonly SceneBroker[] {
@@ -195,7 +215,7 @@ function addRecords(
 ): void {
   const topic = view.topic(name);
   if (!topic) return;
-  const partitionCount = view.partitions(topic).length;
+  const partitionTotal = view.partitions(topic).length;
   const transactional = new Map<string, Partition>();
   try {
     for (const written of view.ledger.fates(topic)) {
@@ -203,7 +223,7 @@ function addRecords(
       const key = `${name}-${partition.partition}`;
       if (batch.isTransactional) transactional.set(key, partition);
       const isPlacedByKey =
-        partitionCount > 1 && record.key !== null && partitionOfKey(record.key, partitionCount) === partition.partition;
+        partitionTotal > 1 && record.key !== null && partitionOfKey(record.key, partitionTotal) === partition.partition;
       appendTo(result, key, {
         offset: record.offset,
         epoch: batch.leaderEpoch,

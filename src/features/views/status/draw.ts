@@ -44,7 +44,7 @@ export function statusLines(
   const { omitted } = layout;
   const isCut = !facts.onlyProblems && overview.partitions.length < overview.partitionCount;
   const problems = isCut ? problemRows(facts.description, facts.topics) : [];
-  return inBlocks([
+  return inBlocks(omitted, [
     ...answerBlocks(facts.description, overview, canvas),
     problems.length > 0 ? problemTable(problems, facts.topics.length, canvas) : [],
     partitionLines(overview, facts, layout, canvas),
@@ -53,16 +53,20 @@ export function statusLines(
     offsetProblemLines(facts.offsetProblems, canvas),
     [...(omitted.has('risks') ? [] : facts.notEnforced), ...summaryLines(overview, facts, omitted, canvas)],
     latestEventLines(overview, omitted, canvas),
-    omitted.has('footer') ? [] : footerLines(overview, ['Why: kafka-lab explain    History: kafka-lab events'], canvas),
+    omitted.has('wayToMore')
+      ? []
+      : footerLines(overview, ['Why: kafka-lab explain    History: kafka-lab events'], canvas).slice(
+          omitted.has('footer') ? -1 : 0,
+        ),
   ]);
 }
 
 /** Parts the sections that have lines by blank lines. */
-export function inBlocks(sections: readonly Iterable<string>[]): readonly string[] {
+export function inBlocks(omitted: Omissions, sections: readonly Iterable<string>[]): readonly string[] {
   return sections
     .map((section) => [...section])
     .filter((lines) => lines.length > 0)
-    .flatMap((lines, index) => (index === 0 ? lines : ['', ...lines]));
+    .flatMap((lines, index) => (index === 0 || omitted.has('blankLines') ? lines : ['', ...lines]));
 }
 
 function* brokerLines({ brokers, copy }: ClusterOverview, omitted: Omissions, canvas: Canvas): Iterable<string> {

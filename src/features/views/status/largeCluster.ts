@@ -7,11 +7,11 @@ import { tableLines } from '../../../base/text/table';
 import type { Canvas } from '../../common/command/printing/canvas';
 import { type BrokerOverview, stateWord, urgencyOf } from '../../common/findings/brokers';
 import { nameList } from '../../common/findings/effects';
+import { fails } from '../../common/findings/partitionEffect';
 import type { TopicCounts } from '../../common/findings/partitions';
 import type { PartitionProblem } from '../../common/findings/problemCounts';
 import { type PartitionRoles, RoleCounter } from '../../common/findings/roles';
 import { effectGroups, partitionCount } from '../description/description';
-import { fails } from '../description/effect';
 import type { Description } from '../description/headline';
 import { effectLabel } from '../description/wording';
 

@@ -12,6 +12,7 @@ import { answerBlocks, footerLines, summaryLines } from './summary';
 interface Detail {
   readonly omitted: Omissions;
   readonly joinsBrokers: boolean;
+  /** Without it, only the way to more stays. */
   readonly hasFooter: boolean;
   readonly brokerCount: number;
   readonly problemCount: number;
@@ -38,7 +39,7 @@ export function largeStatusLines(
     const rows = joinsBrokers ? joinedRows(brokers) : brokers;
     const unlisted = rows.slice(brokerCount).flatMap((row) => row.brokers);
     const hiddenProblems = problems.length - problemCount;
-    return inBlocks([
+    return inBlocks(omitted, [
       ...answerBlocks(facts.description, overview, canvas),
       [
         ...(brokerCount > 0 ? balanceTable(rows.slice(0, brokerCount), canvas) : []),
@@ -51,7 +52,7 @@ export function largeStatusLines(
       groupLines(overview.groups, omitted, canvas),
       offsetProblemLines(facts.offsetProblems, canvas),
       [...(omitted.has('risks') ? [] : facts.notEnforced), ...summaryLines(overview, facts, omitted, canvas)],
-      hasFooter ? footerLines(overview, more, canvas) : [],
+      footerLines(overview, more, canvas).slice(hasFooter ? 0 : -1),
     ]);
   };
   const always: readonly Omission[] = [...inFooter, 'healthyController', 'manyGroups'];
@@ -77,6 +78,7 @@ export function largeStatusLines(
   shorten('brokerCount', minRows);
   giveUp({ hasFooter: false });
   giveUp({ brokerCount: 0 });
+  giveUp({ omitted: new Set([...detail.omitted, 'blankLines']) });
   shorten('problemCount', 1);
   return draw(detail);
 }

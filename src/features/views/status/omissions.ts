@@ -10,7 +10,7 @@ export const omissionOrder = [
   'mostGroups',
   'ordinaryEvents',
   'risks', // with the settings that are not enforced
-  'footer',
+  'footer', // except its last line, the way to more
   'brokerTable',
   'events',
   'groups',
@@ -22,8 +22,13 @@ export const inFooter = [
   'clock',
 ] as const;
 
-/** `brokers` go only for a named topic. */
-export type Omission = (typeof omissionOrder)[number] | (typeof inFooter)[number] | 'brokers';
+/** `brokers` go only for a named topic, `blankLines` only in a very low window, and `wayToMore` only with --all. */
+export type Omission =
+  | (typeof omissionOrder)[number]
+  | (typeof inFooter)[number]
+  | 'brokers'
+  | 'blankLines'
+  | 'wayToMore';
 export type Omissions = ReadonlySet<Omission>;
 
 export const noOmissions: Omissions = new Set();

@@ -4,10 +4,10 @@ import { countPhrase, type Phrase } from '../../../base/text/phrase';
 import { tableLines } from '../../../base/text/table';
 import { isIsrTooSmall } from '../../../sim/model/partitionHealth';
 import type { Canvas } from '../../common/command/printing/canvas';
+import type { PartitionEffect } from '../../common/findings/partitionEffect';
+import { fails } from '../../common/findings/partitionEffect';
 import type { PartitionOverview } from '../../common/findings/partitions';
-import { partitionNames } from '../description/description';
-import type { PartitionEffect } from '../description/effect';
-import { fails } from '../description/effect';
+import { effectsByName } from '../description/description';
 import type { Description } from '../description/headline';
 import { effectLabel } from '../description/wording';
 
@@ -41,10 +41,7 @@ export function partitionTable(
   const { paint, translate, columns, isNarrow } = canvas;
   const hasElr = partitions.some(({ elr }) => elr.length > 0);
   const hasRecords = partitions.some(({ logs }) => logs.length > 0);
-  const effects = new Map<string, PartitionEffect>();
-  for (const alike of description.partitions.filter(({ effect }) => fails(effect))) {
-    for (const name of partitionNames([alike])) effects.set(name, alike.effect);
-  }
+  const effects = effectsByName(description.partitions.filter(({ effect }) => fails(effect)));
   const head: readonly Phrase[] = [
     ['Partition'],
     ['Leader'],
@@ -80,21 +77,24 @@ export function partitionTable(
  */
 function problemsText(partition: PartitionOverview, failure: PartitionEffect | undefined, canvas: Canvas): string {
   const { paint, translate, isNarrow } = canvas;
-  const { offline, underMinIsr, underReplicated, notPreferred, lostRecords, isr, minIsr, replicas, leader } = partition;
+  const { offline, underReplicated, notPreferred, lostRecords, isr, minIsr, replicas, leader } = partition;
   const isSilent = !offline && leader !== null && failure === 'silent-leader';
-  // A partition is `offline` if it has no leader or its leader is not alive. `underMinIsr` is then true even for a
-  // large ISR, so the ISR's size is checked too.
+  // Since Kafka 3.7, a partition with fewer replicas than its minimum takes writes, although Kafka's tools list it.
+  const isCapped = failure === undefined && !offline && isIsrTooSmall(isr, minIsr);
   const texts: readonly Phrase[] = [
     ...(offline ? [leader === null ? (['offline'] as const) : (['offline: {0} is gone', leader] as const)] : []),
     ...(isSilent ? [['leader {0} does not answer', leader] as const] : []),
     ...(failure === 'too-large' || failure === 'waiting' ? [effectLabel(failure)] : []),
-    ...(underMinIsr && isIsrTooSmall(isr, minIsr) ? [['under min ISR: {0} < {1}', isr.length, minIsr] as const] : []),
+    ...(!isCapped && isIsrTooSmall(isr, minIsr) ? [['under min ISR: {0} < {1}', isr.length, minIsr] as const] : []),
     ...(lostRecords > 0 ? [['{0} lost after an acknowledgement', countPhrase(lostRecords, 'record')] as const] : []),
     ...(underReplicated ? [['{0} of {1} in sync', isr.length, replicas.length] as const] : []),
     ...(notPreferred && leader !== null ? [['led by {0}, not {1}', leader, replicas[0]!] as const] : []),
+    ...(isCapped && isIsrTooSmall(replicas, minIsr)
+      ? [['min ISR {0} is capped at {1}', minIsr, replicas.length] as const]
+      : []),
   ];
   if (texts.length === 0) return '-';
-  const isBad = offline || failure !== undefined || underMinIsr || lostRecords > 0;
+  const isBad = offline || failure !== undefined || lostRecords > 0;
   const mildColour = underReplicated ? paint.warning : paint.faint;
   const colour = isBad ? paint.bad : mildColour;
   return colour((isNarrow ? texts.slice(0, 1) : texts).map(translate).join('; '));

@@ -24,8 +24,10 @@ export function layoutWithAll(partitions: number, freeRows: number, fits: Fits):
 
 /** For a user who has asked for partitions: all without the brokers, or as many as fit, but at least one. */
 export function layoutOfList(partitionCount: number, freeRows: number, fits: Fits): StatusLayout {
-  const withoutBrokers: StatusLayout = { omitted: new Set([...bare, 'brokers']), partitions: partitionCount };
-  if (partitionCount <= freeRows && fits(withoutBrokers)) return withoutBrokers;
+  for (const further of [['brokers'], ['brokers', 'blankLines']] as const) {
+    const whole: StatusLayout = { omitted: new Set([...bare, ...further]), partitions: partitionCount };
+    if (partitionCount <= freeRows && fits(whole)) return whole;
+  }
   let partitions = 1;
   while (partitions < partitionCount && fits({ omitted: bare, partitions: partitions + 1 })) partitions++;
   return withContext({ omitted: bare, partitions }, worthMoreThanPartitions, fits);

@@ -1,3 +1,4 @@
+import { partitionText } from '../../../base/protocol/topicPartition';
 import { wrapWords } from '../../../base/text/columns';
 import { printEnvelope } from '../../../base/text/envelope';
 import { english, firstNames, type Message, type Phrase, type Translator } from '../../../base/text/phrase';
@@ -22,8 +23,9 @@ import { fitsScreen, freeRows, heightOf, windowRows } from '../../common/command
 import { clusterEffects } from '../../common/findings/effects';
 import { notableRisks } from '../../common/findings/layoutRisks';
 import { offsetProblems } from '../../common/findings/offsetProblems';
-import type { TopicCounts } from '../../common/findings/partitions';
-import { forecastOf } from '../description/forecast';
+import type { PartitionOverview, TopicCounts } from '../../common/findings/partitions';
+import { describePartitions, effectsByName } from '../description/description';
+import { forecastOf } from '../description/dryRun';
 import { descriptionOf } from '../description/headline';
 import { statusLines } from './draw';
 import { lastEvents, toldEvents } from './events';
@@ -66,9 +68,10 @@ export async function printStatus(
   const canvas = await terminalCanvas(context);
   const { all, problems, format } = options;
   const session = context.open();
-  const forecast = format === 'json' ? undefined : await forecastOf(context, context.path, session);
+  const selection = session.read((view) => optionalSelection(view, options));
+  const scope = selection && { hasTopic: selection.matches, partition: selection.partition?.partition };
+  const forecast = format === 'json' ? undefined : await forecastOf(context, { scope, opened: session });
   session.read((view) => {
-    const selection = optionalSelection(view, options);
     // Undefined selects all topics except Kafka's internal ones.
     const hasTopic = selection?.matches ?? (all ? () => true : undefined);
     const showAll = all || selection || format === 'json';
@@ -94,7 +97,7 @@ export async function printStatus(
       // An iterator makes printEnvelope print the partitions one by one. There may be a hundred thousand.
       printEnvelope(context.print, 'status', {
         ...overview,
-        partitions: overview.partitions.values(),
+        partitions: withEffects(view, overview.partitions),
         ...(notEnforced.length > 0 && { notEnforced }),
         ...(offsets.length > 0 && { offsetProblems: inEnglish(offsets) }),
         ...(effects.length > 0 && { effects: inEnglish(effects) }),
@@ -102,11 +105,7 @@ export async function printStatus(
         file: context.path,
       });
     else {
-      const description = descriptionOf(
-        view,
-        forecast,
-        hasTopic && selection && { hasTopic, partition: selection.partition?.partition },
-      );
+      const description = descriptionOf(view, forecast, scope);
       const facts = {
         onlyProblems: problems === true,
         server: () => suggestedServer(view),
@@ -132,7 +131,10 @@ export async function printStatus(
       const wantsList = problems || (selection !== undefined && topics.length === 1) || listedCount <= 1;
       const screen = (): readonly string[] => {
         if (!Number.isFinite(rows))
-          return draw({ omitted: new Set(all ? (['footer'] as const) : inFooter), partitions: listedCount });
+          return draw({
+            omitted: new Set(all ? (['footer', 'wayToMore'] as const) : inFooter),
+            partitions: listedCount,
+          });
         const whole =
           wantsList || listedCount === overview.partitionCount ? layoutWithAll(listedCount, rows, fits) : undefined;
         if (whole) return draw(whole);
@@ -148,6 +150,12 @@ export async function printStatus(
       hint.forEach(context.err);
     }
   });
+}
+
+/** A topic that is being deleted has no description, so its partitions get the effect null. */
+function* withEffects(view: StoredCluster, partitions: readonly PartitionOverview[]): Iterable<object> {
+  const effects = effectsByName(describePartitions(view));
+  for (const partition of partitions) yield { ...partition, effect: effects.get(partitionText(partition)) ?? null };
 }
 
 /** The argument also selects the groups, the reassignments and the events. --topic leaves them as they are. */

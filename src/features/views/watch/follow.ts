@@ -10,11 +10,12 @@ import { withRecentFolders } from '../../../storage/locations/userFolder';
 import { requireOpenViews } from '../../common/command/arguments/clusterPath';
 import { sleepUntilChange } from '../../common/command/cluster/sleepUntilChange';
 import type { CliContext } from '../../common/command/context';
-import { forecastOf, noChange } from '../description/forecast';
+import { forecastOf } from '../description/dryRun';
+import { noChange } from '../description/forecast';
 import type { ClusterOverview } from '../status/overview';
 import { HistoryReplay } from './historyReplay';
 import { headerLines, screenLines, type TextStyle } from './layout';
-import { readScreenData, type ScreenData } from './screenData';
+import { readScreenData, type ScreenData, scopeOfFilter } from './screenData';
 import { afterKey, initialOptions, type ViewOptions } from './viewOptions';
 
 /** Once a second, the screen updates a live clock and checks whether the user has started or left a lab. */
@@ -69,7 +70,7 @@ class WatchedCluster {
   /** The fingerprint of the file at the last read. It changes when the file changes. */
   private fingerprint = '';
   /** The options and the screen's height at the last read. */
-  private lastOptions: unknown;
+  private lastOptions: ViewOptions | undefined;
   private forecast = noChange;
   private rows = 0;
   private lastReadMs = 0;
@@ -114,7 +115,8 @@ class WatchedCluster {
     this.lastReadMs = nowMs;
     try {
       requireOpenViews();
-      if (hasClusterChanged) this.forecast = await forecastOf(context, this.path);
+      if (hasClusterChanged || options.topic !== this.lastOptions?.topic)
+        this.forecast = await forecastOf(context, { scope: scopeOfFilter(options.topic), path: this.path });
       this.data = context.withCluster(this.path, (session) =>
         session.read((view) =>
           readScreenData(view, this.past, options, rows, this.translate, this.logs, this.forecast),

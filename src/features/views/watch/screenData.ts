@@ -34,6 +34,11 @@ export interface ScreenData extends Pick<ScreenInfo, 'topics' | 'lastOffset'> {
   readonly dueInMs: number | undefined;
 }
 
+/** @param filter the text that the user has typed to select topics */
+export function scopeOfFilter(filter: string): Scope {
+  return filter === '' ? usersTopics : { hasTopic: (name) => name.includes(filter) };
+}
+
 /**
  * Reads the data that the screen of `kafka-lab watch` shows.
  * @param rows the height of the screen, which limits the number of partitions and events that are read
@@ -53,7 +58,7 @@ export function readScreenData(
   // The user has paused at the history offset `untilOffset`, or wants to move through the history by `chapters`.
   const position = untilOffset === undefined && chapters === 0 ? undefined : moveInHistory(view, untilOffset, chapters);
   const shownView = position ? replay.at(view, position.offset) : view;
-  const scope: Scope = topicFilter === '' ? usersTopics : { hasTopic: (name) => name.includes(topicFilter) };
+  const scope = scopeOfFilter(topicFilter);
   const topics: TopicCounts[] = [];
   const overview = clusterOverview(shownView, {
     noteTopic: (each) => topics.push(each),

@@ -54,10 +54,13 @@ Why
 
 Fix without a loss: broker 1 leads
     $ kafka-lab broker start 1
+    Then: pay-0 is under-replicated. Also, consumer groups cannot read.
 
 Fix that loses "paid": broker 2 leads
     $ kafka-leader-election --bootstrap-server localhost:9093 \\
       --election-type UNCLEAN --topic pay --partition 0
+    Then: pay-0 is under-replicated. Also, consumer groups cannot read. Lost:
+      1 record.
 
 `;
   for (const question of ['explain', 'explain pay', 'explain pay-0']) {
@@ -106,7 +109,7 @@ test('a full screen keeps the loss that the start of a broker would cause', asyn
   const text = await show('explain');
   expectOneScreen(text);
   expect(text).toContain('Fix that loses "a", "b": broker 1 leads\n    $ kafka-lab broker start 1');
-  expect(text).toContain('pay-0 has lost 1 record');
+  expect(text).toMatch(/^.* Lost:\s+1 record\./);
 });
 
 test('a page counts the records at risk and names three, and JSON lists them all', async () => {
@@ -220,7 +223,7 @@ test("the user's topic comes before Kafka's own, which get one line", async () =
   const steps = [create('t', '1:2:3'), 'produce t a', read, 'fault slow-follower 3', 'produce t b', 'clock advance 1m'];
   const text = await (await clusterAfter('', ...steps)).show('explain');
   expect(text).toMatch(
-    /^t-0 is under-replicated\.\n.*\n {4}Kafka's own topics: writes fail or wait in \d+ partitions/s,
+    /^t-0 is under-replicated\. Also, .*\n {4}Kafka's own topics: writes fail or wait in \d+ partitions/s,
   );
   expect(text).not.toContain('__consumer_offsets');
 });

@@ -27,7 +27,16 @@ export function diagnosisLines(diagnoses: readonly Diagnosis[]): string[] {
   return diagnoses.flatMap((each) => [
     ...printed((printer) => printDiagnoses(printer, [each], true)),
     ...diagnosisFields(each),
+    ...[{ kind: 'waiting', outcome: each.outcome }, ...each.repairs].flatMap(outcomeFields),
   ]);
+}
+
+function outcomeFields({ kind, outcome }): string[] {
+  if (!outcome) return [];
+  const { remaining, worse, faults } = outcome;
+  const troubles = (all) => all.map((each) => `${each.partition} ${each.kind}`);
+  const fields = { remaining: troubles(remaining), worse: troubles(worse), faults: faults.slice(0, 3) };
+  return Object.values(fields).flat().length > 0 ? fieldLines({ [`after ${kind}`]: fields }) : [];
 }
 
 function diagnosisFields({ kind, subject, endsAtMs, causes, repairs }: Diagnosis): string[] {

@@ -15,6 +15,7 @@ import { actions, clusters, runAction, withCluster } from '../../../property/wal
 const timeIndependentParts = ({
   partitions,
   problems,
+  failures,
   lostRecords,
   controller,
   faults,
@@ -23,6 +24,7 @@ const timeIndependentParts = ({
   // With a cut or a slow link, the past does not know when a follower leaves the ISR.
   partitions: partitions.map((each) => ({ ...each, lags: each.lags.map(({ broker, records }) => [broker, records]) })),
   problems,
+  failures,
   lostRecords,
   controller,
   faults,

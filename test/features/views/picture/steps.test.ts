@@ -362,7 +362,7 @@ describe('the picture of the present', () => {
     await console.ok(fault, 'kafka-lab produce orders one --acks 1', 'kafka-lab produce orders two --acks 1');
     const { nowMs, partitions } = present();
     expect(partitions[0]!.lags).toMatchObject([{ broker: 3, records: 2 }]);
-    expect(health()).toEqual([problem]);
+    expect(health()).toEqual(['acks=all waits, nothing new to read: 1 partition', problem]);
     await console.ok(`kafka-lab clock advance ${partitions[0]!.lags[0]!.leavesIsrAtMs! - nowMs - 1}ms`);
     expect(present().partitions[0]!.isr).toContain(3);
     await console.ok('kafka-lab clock advance 1ms');
@@ -373,8 +373,13 @@ describe('the picture of the present', () => {
   test('does not say that all is well while a fault waits for the next write', async () => {
     await create('1:2:3');
     expect(health()).toEqual(['all is well']);
-    await console.ok('kafka-lab fault slow-follower 3');
+    await console.ok('kafka-lab fault lose-ack orders-0');
     expect(health()).toEqual(['a fault is active']);
+  });
+
+  test('does not count a partition whose minimum ISR is capped at its replicas', async () => {
+    await create('1 --config min.insync.replicas=2');
+    expect(health()).toEqual(['all is well']);
   });
 
   test('names a record by its key and value', async () => {

@@ -46,7 +46,6 @@ export const exempt: Output['exempt'] = {
   ],
   [claim('the cleaner runs on time')]: ['The closed segments from offset {0} on wait for the cleaner ({1}).'],
   [claim('a move has a reason')]: ['a throttle limits how fast broker {0} copies the log'],
-  'property/mixed tests the outcome of each fix': ['{0} recovered', '{0} recovering only later ({1})'],
   'it words an obstacle, and property/claimsCauses tests that the planted one is named': [
     'the controller does not look at the reassignment again',
     '{0}, and it is not registered',

@@ -1,9 +1,9 @@
 // What waiting, or the fix above a sentence, does to records and partitions.
 
-import { type Hearing, introduction, type Judges, judge, judgedBy, type Verdict } from '../judge';
+import { type Hearing, introduction, type Judges, judge, type Verdict } from '../judge';
 import type { Moment, Written } from '../moment';
 import { lostBeyond, restMs } from '../report/losses';
-import { hasNoLeader, holdsForAll, isDisturbed, runs } from '../trials';
+import { hasNoLeader, holdsForAll, isDisturbed } from '../trials';
 import { counted, duration, number, otherSentence, restOfLine, textLike } from '../values';
 import { failsWrite } from './symptoms';
 
@@ -80,7 +80,6 @@ export const fixJudges: Judges = {
     );
   }),
   'It also ends this: {0}.': introduction,
-  'The reason then: {0}.': judgedBy('property/mixed', restOfLine),
   'Add brokers.': judge([], async (hearing) => {
     const fixed = await afterFix(hearing);
     return fixed && fixed.brokers.length > hearing.now.brokers.length;
@@ -95,19 +94,13 @@ export const fixJudges: Judges = {
       return problems.every(({ kind }) => kind === 'expired' || kind === 'lost');
     },
   ),
-  'Careful: broker {0} lacks {1} ({2}), and may lead when it returns.': judge(
+  'Careful: if broker {0} returns now, you lose {1} ({2}).': judge(
     [number, counted('record'), textLike('[^)]+')],
     async ({ now }, id, count, names) => {
-      if (names.includes('...') || names.includes('__')) return undefined;
-      const lacking = (await now.records()).filter(
-        ({ partition, heldBy, promised, fate }) =>
-          names.split(', ').includes(partition) &&
-          promised &&
-          !heldBy.includes(id) &&
-          heldBy.length > 0 &&
-          fate !== 'deleted',
-      );
-      return !runs(now.node(id)) && lacking.length === count;
+      if (hasOwnTopics(now) || isDisturbed(now, restMs)) return undefined;
+      const start = now.node(id).process === 'paused' ? 'fault resume' : 'broker start';
+      const started = await (await now.after(`kafka-lab ${start} ${id}`)).later(restMs);
+      return areIn(await lostBeyond(started, await now.later(restMs)), count, names.match(/\w+-\d+/g)!);
     },
   ),
   'If you only wait, you lose {0} after an acknowledgement ({1}).': judge(
@@ -148,12 +141,4 @@ export const fixJudges: Judges = {
     });
     return weaker.length === count && names.every((name) => weaker.some((each) => each.name === name));
   }, 'partition'),
-  'Worse than before: {0}.': judge([restOfLine], async (hearing, troubles) => {
-    const fixed = await afterFix(hearing);
-    const isWorse = async (name: string) => {
-      const [old, then] = [hearing.now.partition(name), fixed!.partition(name)];
-      return then.isr.length < old.isr.length || hasNoLeader(then) || failsWrite(fixed!, then);
-    };
-    return fixed && holdsForAll(troubles.match(/\w+-\d+/g)!, isWorse);
-  }),
 };

@@ -1,7 +1,7 @@
 // The forecasts and fixes. Their trials are slow, so other searches run them on the data of these sentences.
 
 import { type Judges, judgedBy, partOfValue } from '../judge';
-import { number, otherSentence, partitionName, textLike, time } from '../values';
+import { otherSentence, restOfLine, textLike, time } from '../values';
 
 const endsSymptom = judgedBy('a repair ends its symptom');
 /** The texts of these fixes are exempt. Any other result goes to its own judge. */
@@ -9,16 +9,13 @@ const result = textLike('(?:(?:Add replicas|Replace|Remove|Change|Lower|Write wi
 const endsOnTime = judgedBy('a symptom ends or lasts as predicted');
 const hasPrice = judgedBy('a new leader costs the named records');
 const returnsLeaders = judgedBy('preferred leaders return as predicted');
-const hasOutcome = judgedBy('property/mixed');
 
 export const forecastJudges: Judges = {
   'In a dry run, a replica was still catching up at {0}. The dry run ended there.': judgedBy(
     'a symptom ends or lasts as predicted',
     time,
   ),
-  'the problem ends.': endsOnTime,
   'It does not end by itself.': endsOnTime,
-  'the preferred leader leads again.': returnsLeaders,
   'Fix without a loss: {0}': judgedBy('a safe repair loses no record', result),
   'Fix without a further loss: {0}': judgedBy('a new leader costs the named records', result),
   'Fix that can lose records: {0}': judgedBy('a repair ends its symptom', result),
@@ -42,13 +39,10 @@ export const forecastJudges: Judges = {
   'You lose {0} ({1} acknowledged): {2}.': hasPrice,
   'These groups lose commits or their state: {0}.': judgedBy('a fix of an internal partition names its price'),
   'A start of node {0} has failed. {1}': judgedBy('a failed start has a cause'),
-  'Afterwards: {0}.': hasOutcome,
-  'Afterwards: {0} partitions recovered, and none with a problem.': hasOutcome,
-  'Faults that remain: {0}.': hasOutcome,
+  'Then: {0}': judgedBy('status begins as a fix has said', restOfLine),
 };
 
-/** The fixed plays do not reach these. The scenarios of `explain` have them. */
+/** The fixed plays do not reach this one. The scenarios of `explain` have it. */
 export const rareJudges: Judges = {
-  'broker {0} leads {1}.': judgedBy('the next leader comes', number, partitionName),
   'only an unclean election is possible': partOfValue,
 };

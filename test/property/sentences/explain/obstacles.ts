@@ -123,6 +123,10 @@ export const obstacleJudges: Judges = {
   'the leader waits for {0} in its ISR': judge([nodes], (hearing, followers) =>
     waitsFor(hearing.now, partitionOf(hearing), followers),
   ),
+  'no other replica is in sync, so none can take over': judge([], (hearing) => {
+    const { replicas, isr, listedLeader } = partitionOf(hearing);
+    return replicas.length > 1 && isr.every((id) => id === listedLeader);
+  }),
   'there is no other replica that could take over': judge([], (hearing) => partitionOf(hearing).replicas.length === 1),
   'the periodic check for unclean elections is not due yet': partOfValue,
   'unclean elections are off': partOfValue,

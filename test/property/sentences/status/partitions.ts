@@ -46,6 +46,10 @@ export const partitionJudges: Judges = {
 
 /** No fixed play loses a record of Kafka's own topics. */
 export const rarePartitionJudges: Judges = {
+  'min ISR {0} is capped at {1}': judge([number, number], (hearing, configured, cap) => {
+    const { replicas, configuredMinIsr, minIsr } = rowOf(hearing);
+    return configuredMinIsr === configured && minIsr === cap && replicas.length === cap;
+  }),
   "Kafka's own topics have lost {0}.": judge(
     [counted('record')],
     async ({ now }, count) => (await lostIn(now, now.allPartitions.filter(isInternal))) === count,

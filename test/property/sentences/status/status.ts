@@ -56,9 +56,10 @@ export const status: Output = {
         '{0} (the clock stands still)',
         '(more: --all)',
       ],
-      ...['Brokers: {0}', 'Other brokers: {0}', 'no coordinator', '{0} listener', 'SCRAM users'],
+      ...['Brokers: {0}', 'Other brokers: {0}', 'group {0}', 'no coordinator', '{0} listener', 'SCRAM users'],
     ],
     'it is about the screen or about kafka-lab': [
+      'In a cluster of this size, ask: {0}',
       'Not listed: {0} (use --all)',
       '... {0} more',
       'Not listed: {0} (use --all without --problems)',

@@ -6,13 +6,13 @@ import { isPartOfCopying } from '../../../../sim/model/knowledge';
 import { type CliContext, CliRefusal } from '../../../common/command/context';
 import { explainCommand } from '../../../common/command/hints/suggestedCommand';
 import { inEnglish } from '../../../common/command/printing/claimData';
-import { forecastOf, noChange } from '../../../views/description/forecast';
+import { noChange } from '../../../views/description/forecast';
 import { descriptionOf } from '../../../views/description/headline';
 import { adviceForMistakes } from '../../../views/description/reach';
 import { type Answer, printAnswer } from '../answerPage';
 import { diagnose, lacksController } from '../diagnosis/diagnosis';
-import { usablePartitions } from '../diagnosis/symptoms';
 import type { ExplainOptions } from '../options';
+import { type Outlook, outlookOf } from '../outlook';
 import { ExplainPrinter } from '../printer';
 import { printAdvice } from '../repairs/composeFile';
 import { priceOfEdits } from '../repairs/editPrice';
@@ -35,10 +35,10 @@ export async function explainCluster(context: CliContext, { format, lang, all }:
   const { symptoms, otherCauses } = context
     .open()
     .read((view) => clusterSymptoms(view, format === 'json' && !all ? maxGroups : maxGroupsOfAll));
-  const forecast = format === 'json' ? noChange : await forecastOf(context);
+  const outlook: Outlook = format === 'json' ? noChange : await outlookOf(context);
   const worstOf = isShort ? worstAmong(() => true) : undefined;
   const diagnoses = (await diagnose(context, () => symptoms, { format, worstOf })).toSorted(worstFirst);
-  const displaced = await displacedLeaders(context, () => true, !isShort || diagnoses.length === 0);
+  const displaced = await displacedLeaders(context, () => true, !isShort || diagnoses.length === 0, format);
   const advice = context.open().read(adviceForMistakes);
   const price = format === 'json' ? undefined : await priceOfEdits(context, advice);
   context.open().read((view) => {
@@ -74,9 +74,9 @@ export async function explainCluster(context: CliContext, { format, lang, all }:
       });
     const answer: Answer = {
       diagnoses,
-      description: descriptionOf(view, forecast),
+      description: descriptionOf(view, outlook),
       notes: [...undiagnosed, ...notes],
-      partitions: usablePartitions(view),
+      startLosses: outlook.startLosses,
       losses: clusterLosses(view),
       displaced,
       printAdvice: advice && ((page) => printAdvice(page, advice, price)),

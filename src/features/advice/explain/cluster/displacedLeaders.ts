@@ -10,10 +10,13 @@ import type { ClusterSession } from '../../../../storage/sessions/clusterSession
 import { allowsTrials } from '../../../common/command/cluster/trialLimit';
 import { waitOnCopy } from '../../../common/command/cluster/waitOnCopy';
 import type { CliContext } from '../../../common/command/context';
+import type { FormatOption } from '../../../common/command/printing/output';
 import { nameList } from '../../../common/findings/effects';
-import { timed } from '../../../views/description/forecastText';
+import type { FirstLine } from '../../../views/description/forecast';
+import { timedLine } from '../../../views/description/forecastText';
+import { statusAfter } from '../diagnosis/afterwards';
 import { printForecast } from '../diagnosis/diagnosisPage';
-import { commandLines } from '../diagnosis/fixBlocks';
+import { commandLines, printAfterwards } from '../diagnosis/fixBlocks';
 import { type Horizon, horizonOf, horizonText } from '../diagnosis/horizon';
 import { withTrials } from '../diagnosis/trials';
 import { addressForElection, electionCommand, rebalanceRule } from '../partition/nextLeader';
@@ -39,9 +42,11 @@ export interface DisplacedLeaders extends Horizon {
   readonly lasting?: readonly string[];
   /** It has worked on a copy. */
   readonly election?: Election;
+  /** How `status` begins at `endsAtMs`. Missing in JSON. */
+  readonly atEnd?: FirstLine | undefined;
 }
 
-type Election = Pick<Repair, 'commands' | 'plan'> & { readonly partitionCount: number };
+type Election = Pick<Repair, 'commands' | 'plan' | 'afterwards'> & { readonly partitionCount: number };
 
 const isDisplaced = ({ leader, replicas }: Partition): boolean => leader !== replicas[0];
 const isInSync = ({ isr, replicas }: Partition): boolean => isr.includes(replicas[0]!);
@@ -53,16 +58,23 @@ export async function displacedLeaders(
   context: CliContext,
   isInScope: Scope,
   needsTrials: boolean,
+  format: FormatOption['format'],
 ): Promise<DisplacedLeaders | undefined> {
   const found = context.open().read((view) => inspect(view, isInScope));
   if (!found?.canTry || !needsTrials) return found?.facts;
-  const { facts, partitions, electable, election } = found;
+  const { facts, partitions, electable, election, nowMs } = found;
   return withTrials(context, async (runTrial) => {
     const forecast = await runTrial([], (copy) => waitForReturn(copy, partitions));
     const areElected = ({ view }: ClusterSession): boolean =>
       stillDisplaced(view, electable.slice(0, election?.partitionCount)).length === 0;
     const works = election && (await runTrial(stepsWithPlan(election), areElected));
-    return { ...facts, ...forecast, ...(works && { election }) };
+    const tried = { ...facts, ...forecast, ...(works && { election }) };
+    if (format === 'json') return tried;
+    return {
+      ...tried,
+      atEnd: tried.endsAtMs ? await statusAfter(runTrial, [], tried.endsAtMs - nowMs) : undefined,
+      ...(works && { election: { ...election, afterwards: await statusAfter(runTrial, stepsWithPlan(election)) } }),
+    };
   });
 }
 
@@ -72,6 +84,7 @@ interface Inspection {
   readonly electable: readonly Partition[];
   readonly election: Election | undefined;
   readonly canTry: boolean;
+  readonly nowMs: number;
 }
 
 function inspect(view: StoredCluster, isInScope: Scope): Inspection | undefined {
@@ -93,6 +106,7 @@ function inspect(view: StoredCluster, isInScope: Scope): Inspection | undefined 
     electable,
     election: electionOf(view, electable, electable.length === all.length),
     canTry: allowsTrials(view),
+    nowMs: view.nowMs,
   };
 }
 
@@ -136,11 +150,10 @@ export function displacedText({ partitions }: DisplacedLeaders): Phrase {
 /** The reason, the forecast and the fix, below `displacedText`. */
 export function printDisplacedLeaders(
   printer: ExplainPrinter,
-  { partitions, notInSync, text: rule, endsAtMs, lasting = [], lookedUntilMs, election }: DisplacedLeaders,
+  { partitions, notInSync, text: rule, endsAtMs, lasting = [], lookedUntilMs, election, atEnd }: DisplacedLeaders,
   nowMs: number,
 ): void {
-  if (endsAtMs)
-    printForecast(printer, [{ text: timed(endsAtMs, nowMs, ['the preferred leader leads again.']), tone: 'good' }]);
+  if (endsAtMs && atEnd) printForecast(printer, [timedLine(endsAtMs, nowMs, atEnd)]);
   printer.beginBlock(['Why']);
   if (notInSync.length > 0)
     printer.printText(['It must first return to the ISR of {0}.', nameList(notInSync)], blockIndent);
@@ -156,6 +169,7 @@ export function printDisplacedLeaders(
       'good',
     );
     printer.printCommands(commandLines(election), blockIndent);
+    printAfterwards(printer, election);
   } else if (endsAtMs !== undefined && notInSync.length < partitions.length)
     printer.printText(['It is in sync, but a preferred election has failed in a dry run.']);
 }

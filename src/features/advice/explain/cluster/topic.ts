@@ -11,7 +11,7 @@ import { userLanguage } from '../../../common/command/language';
 import { inEnglish } from '../../../common/command/printing/claimData';
 import { coordinatorEffects, metadataOutage, nameList } from '../../../common/findings/effects';
 import { type LayoutRisk, layoutRisks } from '../../../common/findings/layoutRisks';
-import { forecastOf, noChange } from '../../../views/description/forecast';
+import { noChange } from '../../../views/description/forecast';
 import { unreachableBroker } from '../../../views/description/reach';
 import { diagnose } from '../diagnosis/diagnosis';
 import { pendingNotes } from '../diagnosis/pendingNotes';
@@ -21,6 +21,7 @@ import { rankOf, troubleOf } from '../diagnosis/troubles';
 import { ExampleCluster } from '../glossary/exampleCluster';
 import { settingSummary } from '../glossary/settings';
 import type { ExplainOptions } from '../options';
+import { outlookOf } from '../outlook';
 import { idleWatermarkNotes, lossNotes, openTransactionNotes } from '../partition/partitionNotes';
 import { retentionOf } from '../partition/retention';
 import { ExplainPrinter } from '../printer';
@@ -39,17 +40,17 @@ export async function explainTopic(
   const printer = await ExplainPrinter.open(context, lang);
   const isShort = format !== 'json' && !all;
   const isOfTopic = ({ topic }: Partition): boolean => topic === name;
-  const forecast = format === 'json' ? noChange : await forecastOf(context);
+  const outlook = format === 'json' ? noChange : await outlookOf(context, { hasTopic: (topic) => topic === name });
   const symptomsIn = (view: StoredCluster): readonly Symptom[] => {
     const partitions = view.partitions(view.topic(name)!);
     const symptoms = partitionSymptom(view, partitions);
-    return symptoms.length > 0 ? symptoms : comingSymptom(view, forecast, partitions);
+    return symptoms.length > 0 ? symptoms : comingSymptom(view, outlook, partitions);
   };
   const diagnoses = await diagnose(context, symptomsIn, {
     format,
     worstOf: format === 'json' ? undefined : worstAmong(isOfTopic),
   });
-  const displaced = await displacedLeaders(context, isOfTopic, !isShort || diagnoses.length === 0);
+  const displaced = await displacedLeaders(context, isOfTopic, !isShort || diagnoses.length === 0, format);
   context.open().read((view) => {
     const cluster = new ExampleCluster(view.profile, view);
     const summaryOf = (setting: string) =>
@@ -62,7 +63,7 @@ export async function explainTopic(
       ...(displaced && { displacedLeaders: displaced }),
     };
     if (format === 'json') printEnvelope(context.print, 'explain', inEnglish(answer));
-    else printTopic(printer, view, answer, forecast, all);
+    else printTopic(printer, view, answer, outlook, all);
   });
 }
 

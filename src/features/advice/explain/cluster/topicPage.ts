@@ -4,11 +4,11 @@ import { isInternalTopic } from '../../../../sim/model/topicNames';
 import { explainCommand, suggested } from '../../../common/command/hints/suggestedCommand';
 import { type Effect, nameList, stopsDecisions } from '../../../common/findings/effects';
 import type { LayoutRisk } from '../../../common/findings/layoutRisks';
-import type { Forecast } from '../../../views/description/forecast';
 import { descriptionOf } from '../../../views/description/headline';
 import { type Answer, printAnswer } from '../answerPage';
 import type { Diagnosis } from '../diagnosis/diagnosis';
 import { lacksController } from '../diagnosis/diagnosis';
+import type { Outlook } from '../outlook';
 import { lossNotes } from '../partition/partitionNotes';
 import type { ExplainPrinter } from '../printer';
 import type { DisplacedLeaders } from './displacedLeaders';
@@ -48,7 +48,7 @@ export function printTopic(
   printer: ExplainPrinter,
   view: StoredCluster,
   answer: TopicAnswer,
-  forecast: Forecast,
+  outlook: Outlook,
   isWhole: boolean,
 ): void {
   const { topic, diagnoses, effects, risks, records } = answer;
@@ -64,10 +64,10 @@ export function printTopic(
   const own = answer.settings.map(({ name, value }) => `${name}=${value}`);
   const page: Answer = {
     diagnoses,
-    description: descriptionOf(view, forecast, { hasTopic: (name) => name === topic }),
+    description: descriptionOf(view, outlook, { hasTopic: (name) => name === topic }),
     calmFacts: [sizeText(answer), ...(own.length > 0 ? [nameList(own)] : [])],
     calmPartition: partitions.length === 1 ? partitions[0] : undefined,
-    partitions,
+    startLosses: outlook.startLosses,
     notes,
     losses: lossNotes(view, partitions),
     displaced: answer.displacedLeaders,

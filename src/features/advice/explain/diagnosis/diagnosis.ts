@@ -4,11 +4,14 @@ import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { allowsTrials } from '../../../common/command/cluster/trialLimit';
 import type { CliContext } from '../../../common/command/context';
 import type { FormatOption } from '../../../common/command/printing/output';
+import type { FirstLine } from '../../../views/description/forecast';
 import { lossCount, maxListedRecords, type NextLeader } from '../partition/newLeader';
 import { Baseline, conditionOf, outageCount } from '../repairs/outcome';
 import type { Outcome, Repair } from '../repairs/repair';
+import { stepsWithPlan } from '../repairs/repairs';
 import { leaderRepairs, waitForLeader } from '../repairs/solutions';
-import { fasterRepairs, testedRepairs } from '../repairs/testedRepairs';
+import { betterThanWaiting, testedRepairs } from '../repairs/testedRepairs';
+import { statusAfter } from './afterwards';
 import type { Horizon } from './horizon';
 import type { Clause } from './requestPath';
 import { isAboutController } from './requestPath';
@@ -49,6 +52,8 @@ export interface Diagnosis extends Pick<Symptom, 'kind' | 'subject' | 'troubles'
     readonly clauses: readonly Clause[];
     /** The faulty conditions that are not in the way. A fix may end them too. */
     readonly bystanders: readonly Suspect[];
+    /** How `status` begins when the symptom ends by itself. */
+    readonly end?: FirstLine & { readonly atMs: number };
   };
 }
 
@@ -94,15 +99,29 @@ export async function diagnose(
     for (const each of casesAfter(waited && baseline.outcomeOfWaiting(waited))) {
       const found = await byTrials(runTrial, each, baseline);
       const { repairs, ...next } = await nextLeaders(runTrial, each, baseline);
-      diagnoses.push({
-        ...found,
-        ...next,
-        ...pageOf(each),
-        repairs: [...found.repairs, ...repairs].sort(mostRecordsFirst),
-      });
+      const all = [...found.repairs, ...repairs].sort(mostRecordsFirst);
+      const diagnosis = { ...found, ...next, ...pageOf(each), repairs: all };
+      diagnoses.push(diagnosis.page ? await withLaterStates(runTrial, diagnosis) : withoutTrialSteps(diagnosis));
     }
     return diagnoses;
   });
+}
+
+/** Adds the first line of `status` after each fix, and after the symptom's own end. */
+async function withLaterStates(runTrial: RunTrial, diagnosis: Diagnosis): Promise<Diagnosis> {
+  const { next, endsAtMs, nowMs, page } = diagnosis;
+  const repairs: Repair[] = [];
+  for (const repair of diagnosis.repairs) {
+    const afterwards = await statusAfter(runTrial, repair.trialSteps ?? stepsWithPlan(repair), repair.waitMs);
+    repairs.push({ ...repair, afterwards });
+  }
+  const atMs = next === undefined ? endsAtMs : next?.atMs;
+  const atEnd = atMs ? await statusAfter(runTrial, [], atMs - nowMs) : undefined;
+  return { ...diagnosis, repairs, page: { ...page!, ...(atEnd && { end: { ...atEnd, atMs: atMs! } }) } };
+}
+
+function withoutTrialSteps(diagnosis: Diagnosis): Diagnosis {
+  return { ...diagnosis, repairs: diagnosis.repairs.map(({ trialSteps: _, ...repair }) => repair) };
 }
 
 const mostRecordsFirst = byRules<Repair>(
@@ -157,6 +176,8 @@ async function byTrials(runTrial: RunTrial, known: SymptomCase, baseline: Baseli
     endsAtMs,
     ...(outcome && !lasts && { outcome }),
     ...horizon,
-    repairs: lasts ? await testedRepairs(trials, known) : await fasterRepairs(trials, known, endsAtMs),
+    repairs: lasts
+      ? await testedRepairs(trials, known)
+      : await betterThanWaiting(trials, known, endsAtMs, outcome?.lostByWaiting !== undefined),
   };
 }

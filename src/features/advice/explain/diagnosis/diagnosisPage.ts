@@ -2,11 +2,11 @@ import { byRules } from '../../../../base/orderedRules';
 import { groupBy } from '../../../../base/protocol/perTopic';
 import { distinctPhrases, joinPhrases, type Phrase } from '../../../../base/text/phrase';
 import type { ForecastLine } from '../../../views/description/forecastText';
-import { forecastTitle, timed } from '../../../views/description/forecastText';
+import { forecastTitle, timedLine } from '../../../views/description/forecastText';
 import { lossText } from '../partition/newLeader';
 import type { ExplainPrinter } from '../printer';
 import { blockIndent } from '../printer';
-import { outcomeTexts, waitingLossTexts } from '../repairs/outcome';
+import { waitingLossTexts } from '../repairs/outcome';
 import type { Diagnosis } from './diagnosis';
 import { type DiagnosisDetail, printFixes, topicOf } from './fixBlocks';
 import { horizonText } from './horizon';
@@ -24,18 +24,28 @@ export function printHeadline(printer: ExplainPrinter, { kind, sentences }: Diag
 
 /** Prints what happens without a command, the obstacles, and the fixes. */
 export function printDiagnosis(printer: ExplainPrinter, diagnosis: Diagnosis, detail: DiagnosisDetail): void {
-  const { because, lastsBecause = [], notes = [], troubles = [], subject } = diagnosis;
-  printForecast(printer, [...forecastOfDiagnosis(diagnosis, detail)]);
-  if (because.length + lastsBecause.length > 0)
-    printer.beginBlock(detail.namesSubject ? ['Why, in {0}', subject] : ['Why']);
-  for (const clause of detail.groupsRows ? withOneRowForNodes(diagnosis) : because)
-    printer.printClause(clause, blockIndent);
-  for (const reason of lastsBecause) printer.printText(reason, blockIndent);
+  const { notes = [], troubles = [] } = diagnosis;
+  printForecast(printer, mostPressing([...forecastOfDiagnosis(diagnosis, detail)], detail.maxForecastLines));
+  printWhy(printer, diagnosis, detail);
   printer.beginBlock();
   for (const note of detail.isWhole || detail.showsNotes ? notes : []) printer.printText(note);
   if (detail.isWhole && troubles.length > 1) printer.printText(['In all, this affects: {0}.', troubleList(troubles)]);
   if (isEndless(diagnosis)) printer.printText(['It does not end by itself.']);
   printFixes(printer, diagnosis, detail);
+}
+
+function printWhy(printer: ExplainPrinter, diagnosis: Diagnosis, detail: DiagnosisDetail): void {
+  const { because, lastsBecause = [], subject } = diagnosis;
+  const { groupsRows, maxReasons = Infinity } = detail;
+  const title: Phrase = detail.namesSubject ? ['Why, in {0}', subject] : ['Why'];
+  const clauses = (groupsRows ? withOneRowForNodes(diagnosis) : because).slice(0, maxReasons);
+  if (detail.isTerse && clauses.length === 1) {
+    printer.printText(['{0}.', ['{0}: {1}', title, clauses[0]!]]);
+    return;
+  }
+  if (because.length + lastsBecause.length > 0) printer.beginBlock(title);
+  for (const clause of clauses) printer.printClause(clause, blockIndent);
+  for (const reason of lastsBecause.slice(0, maxReasons - clauses.length)) printer.printText(reason, blockIndent);
 }
 
 function withOneRowForNodes({ because, page }: Diagnosis): readonly Phrase[] {
@@ -60,25 +70,29 @@ export function printForecast(printer: ExplainPrinter, lines: readonly ForecastL
   for (const { text, tone } of lines) printer.printPainted(text, tone, blockIndent);
 }
 
+/** A loss matters most, and then what comes next. */
+export function mostPressing(lines: readonly ForecastLine[], count = Infinity): readonly ForecastLine[] {
+  const chosen = lines.toSorted(byRules(({ isLoss }) => !isLoss)).slice(0, count);
+  return lines.filter((line) => chosen.includes(line));
+}
+
 /** The forecast of the page, and what the longer trial of the symptom adds to it. */
 function* forecastOfDiagnosis(
   diagnosis: Diagnosis,
-  { isWhole, groupsRows, forecast = [] }: DiagnosisDetail,
+  { isWhole, groupsRows, forecast }: DiagnosisDetail,
 ): Iterable<ForecastLine> {
-  const { endsAtMs, lookedUntilMs, next, outcome, nowMs, subject } = diagnosis;
-  const endMs = next === undefined ? endsAtMs : next?.atMs;
-  const lines = forecast.filter(({ atMs }) => atMs !== undefined || !(endMs || lookedUntilMs));
-  if (endMs && !lines.some(({ atMs }) => atMs === endMs)) {
-    const end: Phrase = next ? ['broker {0} leads {1}.', next.leader, subject] : ['the problem ends.'];
-    lines.push({ atMs: endMs, text: timed(endMs, nowMs, end), tone: 'good' });
-  }
+  const { lookedUntilMs, next, outcome, nowMs, page } = diagnosis;
+  const end = page?.end;
+  const lines = (forecast?.lines ?? []).filter(({ atMs }) => atMs !== undefined || !(end || lookedUntilMs));
+  if (end && end.atMs > (forecast?.knownUntilMs ?? -Infinity)) lines.push(timedLine(end.atMs, nowMs, end));
   yield* lines.sort(byRules(({ atMs }) => atMs ?? Infinity));
   if (lookedUntilMs) yield { text: horizonText(lookedUntilMs), tone: 'warning' };
   const hasToldLoss = lines.some(({ isLoss }) => isLoss);
   // It adds the values of the records, for which a full screen has no room.
-  if (next?.lostCount && !(hasToldLoss && groupsRows)) yield { text: lossText(next, topicOf(diagnosis)), tone: 'bad' };
-  for (const text of hasToldLoss && !isWhole ? [] : waitingLossTexts(outcome)) yield { text, tone: 'bad' };
-  for (const text of outcome && isWhole ? outcomeTexts(outcome) : []) yield { text, tone: 'faint' };
+  if (next?.lostCount && !(hasToldLoss && groupsRows))
+    yield { text: lossText(next, topicOf(diagnosis)), tone: 'bad', isLoss: true };
+  for (const text of hasToldLoss && !isWhole ? [] : waitingLossTexts(outcome))
+    yield { text, tone: 'bad', isLoss: true };
 }
 
 /** Symptoms with the same obstacles and repairs become one diagnosis. */

@@ -7,15 +7,16 @@ import type { PlanKind } from '../options';
 import { lossText, valueText } from '../partition/newLeader';
 import type { ExplainPrinter } from '../printer';
 import { blockIndent } from '../printer';
-import { harmTexts, outcomeTexts, protectionTexts, repairLossTexts } from '../repairs/outcome';
+import { protectionTexts, repairLossTexts } from '../repairs/outcome';
 import { planFile } from '../repairs/reassignmentPlans';
 import type { Repair } from '../repairs/repair';
 import type { Diagnosis } from './diagnosis';
 import { isTouchedBy } from './suspects';
+import { troubleList } from './troubles';
 
 /** How much of a diagnosis is printed. */
 export interface DiagnosisDetail {
-  /** All fixes with their outcomes, and not only the best one without a loss and the best one with a loss. */
+  /** All fixes, and not only the best one without a loss and the best one with a loss. */
   readonly isWhole: boolean;
   /** The notes appear also if it is not whole. */
   readonly showsNotes?: boolean;
@@ -23,10 +24,14 @@ export interface DiagnosisDetail {
   readonly groupsRows?: boolean;
   /** A fix with many rows of commands shows this command in their place. */
   readonly insteadOfLongFix?: Phrase | undefined;
-  /** A window that is very low has only the best fix, or none. */
+  /** A window that is very low has only the best fix, and only the first obstacle. */
   readonly maxFixes?: number;
-  /** What the page's description expects of the partitions. */
-  readonly forecast?: readonly ForecastLine[];
+  readonly maxReasons?: number;
+  /** The obstacle shares a row with its heading. The one fix does not name the other troubles that it ends. */
+  readonly isTerse?: boolean;
+  /** What the page's description expects of the partitions. Missing if the page has no description. */
+  readonly forecast?: { readonly lines: readonly ForecastLine[]; readonly knownUntilMs: number };
+  readonly maxForecastLines?: number;
   /** The brokers whose whole state the page has drawn. */
   readonly drawnIds?: readonly number[];
   /** Nothing above the obstacles says which partition they are about. */
@@ -55,17 +60,19 @@ const hasLoss = (repair: Repair): boolean =>
 
 /**
  * The best fix without a loss, and the best one with a loss. "Why" invites the user to bring back what it names, so a
- * loss by such a return is never left out.
+ * loss by such a return is left out last.
  */
-function bestFixes(repairs: readonly Repair[]): readonly Repair[] {
-  const best = [repairs.find((each) => !hasLoss(each)), repairs.find(hasLoss)];
-  return repairs.filter((each) => best.includes(each) || (each.kind === 'restore' && hasLoss(each)));
+function bestFixes(repairs: readonly Repair[], { maxFixes, isTerse }: DiagnosisDetail): readonly Repair[] {
+  const bestTwo = [repairs.find((each) => !hasLoss(each)), repairs.find(hasLoss)];
+  const best = repairs.filter((each) => bestTwo.includes(each)).slice(0, maxFixes);
+  return repairs.filter((each) => best.includes(each) || (each.kind === 'restore' && hasLoss(each) && !isTerse));
 }
 
 export function printFixes(printer: ExplainPrinter, diagnosis: Diagnosis, detail: DiagnosisDetail): void {
-  const { isWhole, insteadOfLongFix, maxFixes, drawnIds = [] } = detail;
-  const unnamed = diagnosis.page?.bystanders.filter(({ nodes: [id] }) => !drawnIds.includes(id!)) ?? [];
-  for (const repair of isWhole ? diagnosis.repairs : bestFixes(diagnosis.repairs).slice(0, maxFixes)) {
+  const { isWhole, insteadOfLongFix, drawnIds = [] } = detail;
+  const bystanders = detail.isTerse ? [] : (diagnosis.page?.bystanders ?? []);
+  const unnamed = bystanders.filter(({ nodes: [id] }) => !drawnIds.includes(id!));
+  for (const repair of isWhole ? diagnosis.repairs : bestFixes(diagnosis.repairs, detail)) {
     const { outcome } = repair;
     printer.beginBlock();
     printer.printPainted(titleOf(repair, diagnosis), hasLoss(repair) ? 'warning' : 'good');
@@ -76,12 +83,16 @@ export function printFixes(printer: ExplainPrinter, diagnosis: Diagnosis, detail
     for (const { text } of unnamed.filter((each) => isTouchedBy(repair.commands, each)))
       printer.printText(['It also ends this: {0}.', text], blockIndent);
     for (const text of costTexts(repair, diagnosis)) printer.printPainted(text, 'bad', blockIndent);
-    if (!outcome) continue;
     // The title of a risky fix says that it protects less.
-    if (isWhole || !isRisky(repair))
+    if (outcome && (isWhole || !isRisky(repair)))
       for (const text of protectionTexts(outcome)) printer.printPainted(text, 'warning', blockIndent);
-    for (const text of isWhole ? outcomeTexts(outcome) : []) printer.printText(text, blockIndent);
+    const titleSaysAll = diagnosis.kind === 'small-isr' && !repair.text && repair.afterwards?.tone === 'good';
+    if (!titleSaysAll) printAfterwards(printer, repair);
   }
+}
+
+export function printAfterwards(printer: ExplainPrinter, { afterwards }: Pick<Repair, 'afterwards'>): void {
+  if (afterwards) printer.printPainted(['Then: {0}', afterwards.text], afterwards.tone, blockIndent);
 }
 
 function fixLines(repair: Repair, { subject }: Diagnosis): readonly string[] {
@@ -138,5 +149,6 @@ function* costTexts(repair: Repair, diagnosis: Diagnosis): Iterable<Phrase> {
   else if (newLeader?.isInCopy) yield ['That broker has all committed records, unless its disk has lost some.'];
   if (newLeader?.lostCount && namedLoss(repair) === undefined) yield lossText(newLeader, topicOf(diagnosis));
   if (newLeader && price?.lostRecords) yield ['Other partitions lose {0}.', countPhrase(price.lostRecords, 'record')];
-  if (outcome) yield* [...repairLossTexts(outcome), ...harmTexts(outcome)];
+  if (outcome) yield* repairLossTexts(outcome);
+  if (outcome?.meanwhile) yield ['Meanwhile: {0}.', troubleList(outcome.meanwhile)];
 }

@@ -198,7 +198,12 @@ class RequestPath {
       this.note('crash-leaves-elr', [sentence, brokersPhrase(killed), brokersPhrase(stopped)]);
     }
     const behind = replicas.filter((id) => id !== leader && !awaited.includes(id) && servingBrokerIds(view).has(id));
-    if (behind.length === 0) return;
+    if (behind.length === 0) {
+      // Without a listed leader, the clauses above have named the replicas that the election waits for.
+      if (replicas.length > 1 && awaited.length === 0)
+        this.note('only-replica', ['no other replica is in sync, so none can take over']);
+      return;
+    }
     const rule = uncleanRule(view, partition);
     const sentence =
       behind.length > 1 ? '{0} run, but are not in sync, and {1}' : '{0} runs, but is not in sync, and {1}';

@@ -15,16 +15,16 @@ import { isZooKeeperStopped } from '../../../../sim/model/zooKeeperState';
 import { nameList } from '../../../common/findings/effects';
 import { creationProblems, outageOf } from '../../../common/findings/internalTopics';
 import { type OffsetProblem, offsetProblems } from '../../../common/findings/offsetProblems';
+import type { PartitionEffect } from '../../../common/findings/partitionEffect';
+import { effectAtLeader, fails } from '../../../common/findings/partitionEffect';
 import { reassignmentOf, reassignmentText } from '../../../common/findings/reassignments';
 import { replacedBrokers } from '../../../common/findings/replacedBrokers';
 import { leadsInOldEpoch } from '../../../common/findings/staleLeaders';
 import { nodeProblem } from '../../../common/obstacles/nodeObstacles';
 import { partitionNames } from '../../../views/description/description';
-import type { PartitionEffect } from '../../../views/description/effect';
-import { effectAtLeader, effectReader, fails } from '../../../views/description/effect';
 import type { Forecast } from '../../../views/description/forecast';
 import { isHarmful } from '../../../views/description/forecast';
-import { unreachableBroker } from '../../../views/description/reach';
+import { unreachableBroker, usersEffects } from '../../../views/description/reach';
 import { effectSentence } from '../../../views/description/wording';
 import { deletionText } from '../cluster/topicOrigin';
 import { retentionOf } from '../partition/retention';
@@ -75,11 +75,11 @@ const partitionFacts = {
     if (hasActiveLeader(view, partition)) return [];
     return leadsInOldEpoch(view, partition)
       ? [['Broker {0} leads {1}, but has missed its new leader epoch.', partition.leader, partitionText(partition)]]
-      : failureFacts(effectReader(view)(partition), partition);
+      : failureFacts(usersEffects(view)(partition), partition);
   },
   'no-writes'(view, partition): readonly Phrase[] {
     if (!hasActiveLeader(view, partition)) return partitionFacts['no-leader'](view, partition);
-    return failureFacts(effectReader(view)(partition), partition);
+    return failureFacts(usersEffects(view)(partition), partition);
   },
   'waiting-move'(_, partition) {
     const move = reassignmentOf(partition);

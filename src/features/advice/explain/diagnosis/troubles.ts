@@ -7,10 +7,11 @@ import { noLeader, type Partition } from '../../../../sim/model/cluster';
 import { hasReplicaOutOfSync } from '../../../../sim/model/partitionHealth';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../../sim/model/topicNames';
+import type { PartitionEffect } from '../../../common/findings/partitionEffect';
+import { effectAtLeader, fails, isUnavailable } from '../../../common/findings/partitionEffect';
 import { reassignmentOf } from '../../../common/findings/reassignments';
 import { hangingFollowers } from '../../../common/obstacles/blockedWrites';
-import type { PartitionEffect } from '../../../views/description/effect';
-import { effectAtLeader, effectReader, fails, isUnavailable } from '../../../views/description/effect';
+import { usersEffects } from '../../../views/description/reach';
 import { leaderCandidates } from '../partition/nextLeader';
 
 // The worst symptom of every partition, without its sentences. So it is quick enough for the whole cluster.
@@ -52,7 +53,7 @@ export const isOutage = (kind: string): boolean => kind === 'no-leader' || kind 
 
 /** Kafka's own topics come last, so that a short list names the user's. A topic that is being deleted is left out. */
 export function troubledPartitions(view: StoredCluster, topics = view.topics()): readonly TroubledPartition[] {
-  const effectOf = effectReader(view);
+  const effectOf = usersEffects(view);
   const found: TroubledPartition[] = [];
   for (const topic of topics.toSorted(byRules(({ name }) => isInternalTopic(name))))
     for (const partition of topic.deleting ? [] : view.partitions(topic)) {
@@ -108,7 +109,7 @@ function troubleRows(
 }
 
 /** One phrase for each kind, the worst first: "no leader in 2 partitions (pay-0, pay-1)". */
-export function troubleCounts(troubles: readonly Trouble[]): readonly Phrase[] {
+function troubleCounts(troubles: readonly Trouble[]): readonly Phrase[] {
   return troubleRows(troubles).map(({ label, names }) => [
     '{0} in {1} ({2})',
     label,

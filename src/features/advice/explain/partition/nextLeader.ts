@@ -12,6 +12,9 @@ import { suggestedAddress } from '../../../common/command/hints/suggestedServer'
 /** A wait of this length (ms) is worth a repair, even if it ends by itself. */
 export const longWaitMs = 60_000;
 
+/** A fix that ends an outage must be faster than waiting by this time, ms. */
+export const noticeableMs = 1000;
+
 /** Says which reassignment keeps the controller from electing any preferred leader by itself. */
 export function rebalanceBlockers(view: ClusterView): readonly Phrase[] {
   if (!view.profile.reassignmentStopsRebalance || !controllerSetting(view, 'auto.leader.rebalance.enable')) return [];

@@ -3,7 +3,7 @@ import type { Phrase, Translator } from '../../../../base/text/phrase';
 import { nextExpiryMs } from '../../../../sim/cluster/nodes';
 import { unsavedRecords } from '../../../../sim/log/pageCaches';
 import { hasActiveLeader } from '../../../../sim/log/replication';
-import type { Partition } from '../../../../sim/model/cluster';
+import { noLeader, type Partition } from '../../../../sim/model/cluster';
 import { copyingSinceMs } from '../../../../sim/model/copyRate';
 import { uncleanElectionEnabled } from '../../../../sim/model/effectiveConfig';
 import { findPartition } from '../../../../sim/model/findPartition';
@@ -33,7 +33,7 @@ import { comingSymptom, keyedWrites, partitionSymptom } from '../diagnosis/sympt
 import { type Words, withTrials } from '../diagnosis/trials';
 import type { ExplainOptions } from '../options';
 import { completeReplicas } from '../repairs/recordsAtRisk';
-import { needsNoCommand, waitForLeader } from '../repairs/solutions';
+import { waitForLeader } from '../repairs/solutions';
 import type { NewLeader, NextLeader } from './newLeader';
 import { addressForElection, electionCommand, leaderCandidates, rebalanceBlockers } from './nextLeader';
 import { partitionNotes } from './partitionNotes';
@@ -307,7 +307,8 @@ function inspectPartition(
 function waysOutIn(diagnoses: readonly Diagnosis[], { leader }: Partition): Pick<PartitionAnswer, 'next' | 'waysOut'> {
   const { next, repairs = [] } = diagnoses.find(({ kind }) => kind === 'no-leader') ?? {};
   if (next === undefined) return {};
-  if (needsNoCommand(leader, next) && repairs.length === 0) return { next };
+  const needsNoCommand = leader !== noLeader && next?.lostCount === 0;
+  if (needsNoCommand && repairs.length === 0) return { next };
   const waysOut: WayOut[] = [];
   for (const { commands, plan, newLeader } of repairs) {
     const [command, ...then] = commands;

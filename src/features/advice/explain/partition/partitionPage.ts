@@ -10,7 +10,7 @@ import { explainCommand } from '../../../common/command/hints/suggestedCommand';
 import { stopsDecisions } from '../../../common/findings/effects';
 import { impossibleTopicText } from '../../../common/findings/internalTopics';
 import { staleLeaderTexts } from '../../../common/findings/staleLeaders';
-import type { Forecast } from '../../../views/description/forecast';
+import { scopeOfPartition } from '../../../views/description/description';
 import { noChange } from '../../../views/description/forecast';
 import { descriptionOf } from '../../../views/description/headline';
 import { effectSentence } from '../../../views/description/wording';
@@ -20,6 +20,7 @@ import { deletionText } from '../cluster/topicOrigin';
 import type { Explanation } from '../diagnosis/causes';
 import { lacksController } from '../diagnosis/diagnosis';
 import { keyedWrites } from '../diagnosis/symptoms';
+import type { Outlook } from '../outlook';
 import type { ExplainPrinter } from '../printer';
 import { leaderReasonBlock } from './leaderReason';
 import type { DiskStatus, OfflineStatus, PartitionAnswer } from './partition';
@@ -32,26 +33,23 @@ interface PageOptions {
   /** The history, the writes and the disks follow the answer. */
   readonly isWhole: boolean;
   readonly displaced?: DisplacedLeaders | undefined;
-  readonly forecast?: Forecast;
+  readonly outlook?: Outlook;
 }
 
 export function printPartition(
   printer: ExplainPrinter,
   view: StoredCluster,
   answer: PartitionAnswer,
-  { isWhole, displaced, forecast = noChange }: PageOptions,
+  { isWhole, displaced, outlook = noChange }: PageOptions,
 ): void {
   const { partition, diagnoses } = answer;
   const name = partitionText(partition);
   const page: Answer = {
     diagnoses,
-    description: descriptionOf(view, forecast, {
-      hasTopic: (topic) => topic === partition.topic,
-      partition: partition.partition,
-    }),
+    description: descriptionOf(view, outlook, scopeOfPartition(partition)),
     calmPartition: partition,
     leaderReason: leaderReasonBlock(view, partition),
-    partitions: [partition],
+    startLosses: outlook.startLosses,
     notes: notesOf(view, answer, isWhole),
     losses: lossNotes(view, [partition]),
     displaced,

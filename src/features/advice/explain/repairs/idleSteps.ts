@@ -7,7 +7,8 @@ import type { Repair } from './repair';
 const maxTriedSteps = 6;
 
 /**
- * The steps of a fix are guessed from the state, so it is tried without each one, the last first.
+ * The steps of a fix are guessed from the state, so it is tried without each one, the last first. Then it is
+ * tried without each node that it starts.
  * @param tryShorter returns the fix with these commands, if it does as much as `best`
  */
 export async function withoutIdleSteps<Fix extends { readonly commands: readonly Words[] }>(
@@ -19,7 +20,20 @@ export async function withoutIdleSteps<Fix extends { readonly commands: readonly
   for (let index = whole.commands.length - 1; index >= 0 && best.commands.length > 1; index--) {
     best = (await tryShorter(best.commands.toSpliced(index, 1), best)) ?? best;
   }
+  for (const index of best.commands.keys()) {
+    const ids = startedIds(best.commands[index]!);
+    for (const id of ids.length <= maxTriedSteps ? ids.toReversed() : []) {
+      const start = best.commands[index]!;
+      if (startedIds(start).length === 1) break;
+      best = (await tryShorter(best.commands.with(index, start.toSpliced(start.lastIndexOf(id), 1)), best)) ?? best;
+    }
+  }
   return best;
+}
+
+/** The nodes of a plain start. One with options applies a setting, which all of its nodes need. */
+function startedIds([name, , verb, ...rest]: Words): readonly string[] {
+  return name === 'kafka-lab' && verb === 'start' && rest.every((word) => /^\d+$/.test(word)) ? rest : [];
 }
 
 type TriedFix = Pick<Repair, 'price' | 'outcome' | 'newLeader'>;

@@ -1,25 +1,16 @@
 import { parsePartitionName, partitionText, type TopicPartition } from '../../../../base/protocol/topicPartition';
-import { countPhrase, joinPhrases, type Phrase } from '../../../../base/text/phrase';
+import { countPhrase, type Phrase } from '../../../../base/text/phrase';
 import { findPartition } from '../../../../sim/model/findPartition';
 import { addedLosses } from '../../../../sim/model/lossesByEpoch';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { ClusterSession } from '../../../../storage/sessions/clusterSession';
-import { faultList, lastingFaults } from '../../../common/command/cluster/lastingFaults';
+import { lastingFaults } from '../../../common/command/cluster/lastingFaults';
 import { comeToRest, isBusy } from '../../../common/command/cluster/waitOnCopy';
 import { obstaclesOf } from '../diagnosis/requestPath';
 import { suspectsFor } from '../diagnosis/suspects';
 import { partitionSymptom } from '../diagnosis/symptoms';
 import type { RunTrial, TrialChange, TrialStep } from '../diagnosis/trials';
-import {
-  asTrouble,
-  firstNames,
-  isOutage,
-  rankOf,
-  type Trouble,
-  troubleCounts,
-  troubledPartitions,
-  troubleList,
-} from '../diagnosis/troubles';
+import { asTrouble, firstNames, isOutage, rankOf, type Trouble, troubledPartitions } from '../diagnosis/troubles';
 import { longWaitMs } from '../partition/nextLeader';
 import { type Damage, damageIn, isFree, type Price, priceOf, unavoidableDamage } from './damage';
 import { deletedCopies, type LostCopies, lostCopiesIn } from './lostCopies';
@@ -166,7 +157,7 @@ export class Baseline {
     const { now } = this;
     const isHarmless = isFree(priceOf(now.damage, after.damage, except));
     const isWorseThanNow = ({ partition, kind }: Trouble) => rankOf(kind) < rankOf(now.troubles.get(partition)?.kind);
-    const isAnyWorse = [...after.troubles.values()].some(isWorseThanNow);
+    const isAnyWorse = [...after.troubles.values(), ...after.troublesSoon.values()].some(isWorseThanNow);
     const needsComparison = isAnyWorse || !isHarmless || deletedCopies([now.lostCopies], after.lostCopies).size > 0;
     const waited = (needsComparison && (await this.afterWaiting())) || now;
     const unavoidable = unavoidableDamage(now.damage, waited.damage);
@@ -216,11 +207,15 @@ export class Baseline {
     const lasting = [...troubles.values()];
     const isWorse = ({ partition, kind }: Trouble): boolean =>
       [this.now.troubles, unavoidable].every((other) => rankOf(kind) < rankOf(other.get(partition)?.kind));
+    // An idle cluster can recover by a later election, although steady writes would have shrunk the ISR by then.
+    const passing = [...troublesSoon.values()].filter(
+      (each) => isOutage(each.kind) && isWorse(each) && !troubles.has(each.partition),
+    );
     return {
       recovered: ended.length - later.length,
       later,
       remaining: lasting.filter((each) => !isWorse(each)),
-      worse: lasting.filter(isWorse),
+      worse: [...lasting.filter(isWorse), ...passing],
       lessProtected: lessProtected(this.now.safeguards, safeguards),
       faults,
     };
@@ -253,27 +248,7 @@ export function* repairLossTexts({ lostByWaiting, deletedCopies: copies }: Outco
   }
 }
 
-/** What a fix does to partitions that work now. */
-export function* harmTexts({ meanwhile, worse, because }: Outcome): Iterable<Phrase> {
-  if (meanwhile) yield ['Meanwhile: {0}.', troubleList(meanwhile)];
-  if (worse.length > 0) yield ['Worse than before: {0}.', troubleList(worse)];
-  if (because) yield ['The reason then: {0}.', joinPhrases(because)!];
-}
-
 export function* protectionTexts({ lessProtected: names }: Outcome): Iterable<Phrase> {
   if (names.length > 0)
     yield ['Less protected than before: {0} ({1}).', countPhrase(names.length, 'partition'), firstNames(names)];
-}
-
-/** Empty if only the symptom's own partition had a trouble, and all is well. */
-export function outcomeTexts({ recovered, later, remaining, worse, faults }: Outcome): readonly Phrase[] {
-  const slow: Phrase = ['{0} recovering only later ({1})', countPhrase(later.length, 'partition'), firstNames(later)];
-  const left = [...troubleCounts(remaining), ...(later.length > 0 ? [slow] : [])];
-  const mended: Phrase[] = recovered > 0 ? [['{0} recovered', countPhrase(recovered, 'partition')]] : [];
-  const texts: Phrase[] = [];
-  if (left.length > 0) texts.push(['Afterwards: {0}.', joinPhrases([...mended, ...left])!]);
-  else if (recovered > 1 && worse.length === 0)
-    texts.push(['Afterwards: {0} partitions recovered, and none with a problem.', recovered]);
-  if (faults.length > 0) texts.push(['Faults that remain: {0}.', faultList(faults)]);
-  return texts;
 }

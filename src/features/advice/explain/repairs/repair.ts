@@ -1,5 +1,6 @@
 import type { Phrase } from '../../../../base/text/phrase';
-import type { Words } from '../diagnosis/trials';
+import type { FirstLine } from '../../../views/description/forecast';
+import type { TrialStep, Words } from '../diagnosis/trials';
 import type { Trouble } from '../diagnosis/troubles';
 import type { NewLeader } from '../partition/newLeader';
 import type { Price } from './damage';
@@ -33,6 +34,10 @@ export interface Repair {
   readonly waitMs?: number;
   /** Set if it gives a partition a leader again. */
   readonly newLeader?: NewLeader;
+  /** How `status` begins when the symptom has ended. Missing in JSON. */
+  readonly afterwards?: FirstLine | undefined;
+  /** What a copy does to follow `text`, if the commands are not enough. Missing in JSON. */
+  readonly trialSteps?: readonly TrialStep[];
 }
 
 /** The whole cluster after a repair, or after waiting. `--format json` prints these fields. */
@@ -43,7 +48,7 @@ export interface Outcome {
   readonly later: readonly string[];
   /** The troubles that last. */
   readonly remaining: readonly Trouble[];
-  /** The lasting troubles that the repair has caused. `remaining` does not list them. */
+  /** The troubles that the repair has caused, and that last a minute or more. `remaining` does not list them. */
   readonly worse: readonly Trouble[];
   /** What is then in the way of the first of them. Missing if there is none. */
   readonly because?: readonly Phrase[];

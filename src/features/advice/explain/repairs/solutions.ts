@@ -12,7 +12,13 @@ import { waitOnCopy } from '../../../common/command/cluster/waitOnCopy';
 import { suggestedAddress } from '../../../common/command/hints/suggestedServer';
 import type { RunTrial, Words } from '../diagnosis/trials';
 import { lossCount, type NewLeader, type NextLeader, noLostRecords } from '../partition/newLeader';
-import { addressForElection, electionCommand, leaderCandidates, longWaitMs } from '../partition/nextLeader';
+import {
+  addressForElection,
+  electionCommand,
+  leaderCandidates,
+  longWaitMs,
+  noticeableMs,
+} from '../partition/nextLeader';
 import { servesAsWell, withoutIdleSteps } from './idleSteps';
 import { aftermathOf, type Baseline, outageCount, tryFix } from './outcome';
 import { replicaReplacement } from './reassignmentPlans';
@@ -163,11 +169,6 @@ export function waitForLeader(
 /** With ZooKeeper, such a broker stays the leader even if it cannot reach the controller. */
 const keepsSession = (broker: ClusterNode): boolean => isConsideredAlive(broker) && isHeartbeating(broker);
 
-/** Whether the controller replaces a leader that does not answer, and loses no record by that. */
-export function needsNoCommand(leader: number, next: NextLeader | null): boolean {
-  return leader !== noLeader && next?.lostCount === 0;
-}
-
 /**
  * The repairs that give a partition a leader again, each tried on a copy of the cluster.
  * @param next what happens without a command. A solution must save records, or bring a leader sooner at the same price
@@ -191,8 +192,7 @@ export async function leaderRepairs(
   baseline: Baseline,
   named: ReadonlySet<string>,
 ): Promise<readonly Solution[]> {
-  const isLongWait = next !== null && next.atMs - nowMs >= longWaitMs;
-  if (needsNoCommand(partition.leader, next) && !isLongWait) return [];
+  if (next?.lostCount === 0 && next.atMs - nowMs < noticeableMs) return [];
   const inspect = (copy: ClusterSession) => {
     const typedAtMs = copy.view.nowMs;
     const elected = waitForLeader(copy, partition, records);
@@ -213,8 +213,7 @@ export async function leaderRepairs(
     const elected = commands.length > 0 && (await tryFix(runTrial, stepsWithPlan(steps), inspect));
     if (!elected) return undefined;
     const { leader, lost, lostCount, acknowledgedCount, atMs, waitMs, after, onTheWay } = elected;
-    const isSooner =
-      next && (partition.leader === noLeader || isLongWait) && atMs < next.atMs && lostCount === next.lostCount;
+    const isSooner = next && atMs <= next.atMs - noticeableMs && lostCount === next.lostCount;
     if (next && !isSooner && lostCount >= next.lostCount) return undefined;
     const newLeader: NewLeader = {
       leader,

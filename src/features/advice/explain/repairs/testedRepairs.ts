@@ -5,7 +5,7 @@ import { namedPartitions } from '../diagnosis/symptoms';
 import type { SymptomTrials } from '../diagnosis/symptomTrials';
 import type { Words } from '../diagnosis/trials';
 import { isOutage } from '../diagnosis/troubles';
-import { longWaitMs } from '../partition/nextLeader';
+import { longWaitMs, noticeableMs } from '../partition/nextLeader';
 import type { Damage } from './damage';
 import { servesAsWell, withoutIdleSteps } from './idleSteps';
 import type { AfterFix } from './outcome';
@@ -27,16 +27,23 @@ export async function testedRepairs(trials: SymptomTrials, known: SymptomCase): 
   return repairs;
 }
 
-/** The repairs for a symptom that ends by itself at `endsAtMs`. Saving time is worth no risk, outage or new replica. */
-export async function fasterRepairs(
+/**
+ * The repairs for a symptom that ends by itself: those that are faster, or that prevent a loss. Saving time is worth no
+ * risk, outage or new replica.
+ */
+export async function betterThanWaiting(
   trials: SymptomTrials,
   known: SymptomCase,
   endsAtMs: number,
+  waitingLoses: boolean,
 ): Promise<readonly Repair[]> {
-  if (endsAtMs - known.nowMs < longWaitMs) return [];
+  // Applications notice every second of an outage, but not of a replica that is out of sync.
+  const minSavedMs = isOutage(known.symptom.kind) ? noticeableMs : longWaitMs;
+  if (!waitingLoses && endsAtMs - known.nowMs < minSavedMs) return [];
   const otherRepairs = known.otherRepairs.filter(({ isSafe, kind }) => isSafe && kind !== 'more-replicas');
-  const repairs = await testedRepairs(trials.before(endsAtMs), { ...known, otherRepairs });
-  return repairs.filter(({ isSafe, outcome }) => isSafe && !outcome?.meanwhile);
+  const deadlineMs = waitingLoses ? Infinity : endsAtMs - noticeableMs;
+  const repairs = await testedRepairs(trials.before(deadlineMs), { ...known, otherRepairs });
+  return repairs.filter(({ isSafe, outcome }) => isSafe && (waitingLoses || !outcome?.meanwhile));
 }
 
 /** In the order in which they can be removed. */
@@ -87,7 +94,7 @@ async function testRemoval(
   if (text) {
     const steps = trialStepsOf(inOrder(known, removed).flatMap((each) => each.removal ?? each.commands!));
     const after = await trials.aftermath(steps);
-    return after && { kind: 'earlier-id', text, commands, ...(await judged(trials, after)) };
+    return after && { kind: 'earlier-id', text, commands, trialSteps: steps, ...(await judged(trials, after)) };
   }
   // Another leader may keep more records, so `leaderRepairs` compares the candidates instead.
   if (known.leadership === 'leaderless' && known.symptom.kind !== 'deletion') return undefined;

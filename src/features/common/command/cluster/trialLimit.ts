@@ -4,9 +4,14 @@ import type { ClusterView } from '../../../../sim/model/turn';
 /** With more partitions, a trial takes too long. */
 const maxTrialPartitions = 5000;
 
+/** The number of partitions in all topics. */
+export function partitionTotal(view: ClusterView): number {
+  return view.topics().reduce((sum, each) => sum + view.partitionCount(each), 0);
+}
+
 /** Whether the cluster is small enough for trials. */
 export function allowsTrials(view: ClusterView): boolean {
-  return view.topics().reduce((sum, each) => sum + view.partitionCount(each), 0) <= maxTrialPartitions;
+  return partitionTotal(view) <= maxTrialPartitions;
 }
 
 /** To copy a larger file takes too long for a text that the user has not asked for. */

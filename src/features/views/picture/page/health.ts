@@ -12,7 +12,7 @@ export interface Finding {
 /** The cluster's problems, the worst first, or the statement that it has none. */
 export function healthOf(scene: Scene): readonly Finding[] {
   const { problems, lostRecords, brokers, controller, controllers, staleLeaders = [] } = scene;
-  const { offline, underMinIsr, underReplicated } = problems;
+  const { offline, underReplicated } = problems;
   const findings: Finding[] = [];
   const add = (level: Finding['level'], text: Phrase) => findings.push({ level, text });
   const idList = (nodes: readonly { readonly id: number }[]) => nodes.map(({ id }) => id).join(', ');
@@ -31,8 +31,7 @@ export function healthOf(scene: Scene): readonly Finding[] {
   const withTwoLeaders = [...new Set(staleLeaders.map(nameOf))].filter((name) => !leaderless.has(name));
   if (withTwoLeaders.length > 0) add('bad', ['two leaders of {0}', withTwoLeaders.slice(0, 3).join(', ')]);
   if (lostRecords > 0) add('bad', ['{0} lost', countPhrase(lostRecords, 'record')]);
-  // The count `underMinIsr` includes the offline partitions.
-  if (underMinIsr > offline) add('bad', ['under min ISR: {0}', countPhrase(underMinIsr - offline, 'partition')]);
+  for (const { label, count } of scene.failures) add('bad', ['{0}: {1}', label, countPhrase(count, 'partition')]);
   if (underReplicated > 0) add('warning', ['under-replicated: {0}', countPhrase(underReplicated, 'partition')]);
   const hidden = scene.internal.problems;
   if (hidden.offline > 0) add('bad', ['internal topics: {0}', ['{0} offline', hidden.offline]]);

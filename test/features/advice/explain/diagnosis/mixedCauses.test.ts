@@ -57,5 +57,5 @@ test('a screen names the causes of a lost quorum only once', async () => {
   onTestFinished(() => screen.mockRestore());
   const text = await page({ showsOutput: true, shownColumns: 80, variables: { NO_COLOR: '1' } });
   expect(text.match(/controller 101/gi)).toHaveLength(1);
-  expect(text).toMatch(/Also .* leader does not answer kafka-lab explain/);
+  expect(text).toMatch(/^4 of 5 partitions are unavailable.* More notes \(\d\) and details: kafka-lab explain/);
 });

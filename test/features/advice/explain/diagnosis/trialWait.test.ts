@@ -22,8 +22,8 @@ async function afterStart(catchUp: string, rate: number) {
 
 it('waits for a long catch-up, says so, and does not blame an idle throttle', async () => {
   const say = await afterStart('10m', 10_000_000);
-  expect(await say('explain t-0 --all')).toContain('the preferred leader leads again');
-  expect(await say('explain')).toContain('In 10 min, all replicas of t-0 are in sync.');
+  expect(await say('explain t-0 --all')).toMatch(/In \d+ min: t-0 is healthy\./);
+  expect(await say('explain')).toContain('In 10 min: t-0 is healthy, but the preferred leader does not lead');
   expect(await say('rehearse restart 1', 1)).toMatch(/In sync again after 10 min: broker 2\. An earlier stop/);
   await say('clock advance 10m');
   const events = await say('events');

@@ -35,9 +35,7 @@ test('more replicas mend all topics that have too few for a minimum of their own
     create('pay', `--partitions 3 --replication-factor 1 ${minimum}`),
     create('other', `--replication-factor 1 ${minimum}`),
   );
-  expect(oneLine(await lab.ok('kafka-lab explain pay --all'))).toContain(
-    'Afterwards: 4 partitions recovered, and none with',
-  );
+  expect(oneLine(await lab.ok('kafka-lab explain pay --all'))).toContain('Then: All 4 partitions are healthy');
   expect(await applyRepair(lab, 'pay', 'more-replicas')).toEqual(['pay-0', 'pay-1', 'pay-2', 'other-0']);
   expect(await underMinimum(lab)).toEqual([]);
 });
