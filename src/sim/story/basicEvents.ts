@@ -33,5 +33,5 @@ export function brokersPhrase(ids: readonly number[]): Phrase {
   return [ids.length === 1 ? 'broker {0}' : 'brokers {0}', ids.join(', ')];
 }
 
-/** The `groupKey` of events that say the same. Files store it and `verify` compares it, so it must keep its form. */
+/** The `groupKey` of events that say the same. It only joins the events of one cause, which one release has written. */
 export const groupKeyOf = (what: Phrase): string => english(what);

@@ -122,6 +122,16 @@ function replicasMatchPartitions(db: Connection): boolean {
   return rows === replicas && hasExtraRow === 0;
 }
 
+/**
+ * What is compared of the columns that have sentences, which another release may word differently. An event is known
+ * by its kind, its offsets and the values in its phrases. The first element of a phrase is its sentence.
+ */
+const withoutSentences: Readonly<Record<string, string>> = {
+  'event.shape': "''",
+  'event.told': `iif(json_valid(told),
+    (SELECT quote(group_concat(atom)) FROM json_tree(told) WHERE NOT (key = 0 AND type = 'text')), 'damaged')`,
+};
+
 /** How many rows are compared in one step, as one text that SQLite builds. */
 const pageSize = 2000;
 
@@ -132,7 +142,9 @@ function haveSameRows(actual: Connection, expected: Connection, table: string): 
   const key = keys.map(({ name }) => `"${name}"`).join();
   // Columns that cannot be null need no quoting, which is faster.
   const row = columns
-    .map(({ name, notnull }) => (notnull === 1 ? `"${name}"` : `quote("${name}")`))
+    .map(
+      ({ name, notnull }) => withoutSentences[`${table}.${name}`] ?? (notnull === 1 ? `"${name}"` : `quote("${name}")`),
+    )
     .join(" || '|' || ");
   const afterKeySql = `(${key}) > (${keys.map(() => '?').join()})`;
   const pageSql = (condition: string) =>

@@ -32,8 +32,7 @@ const mayUseEnglish: Readonly<Record<string, readonly string[]>> = {
     ...below('features/views', 'picture/scene status/events status/overview watch/screenData'),
     ...below('features/course/drills/scoring', 'replay score'),
   ],
-  "a cluster's file has the group keys of its events": ['sim/story/basicEvents.ts'],
-  "the file of an unfinished round has its checks' texts": ['features/course/practice/verdict/verdict.ts'],
+  'it joins the equal events of one cause': ['sim/story/basicEvents.ts'],
 };
 
 const importsEnglish = /^import \{[^}]*\benglish\b[^}]*\} from '[./\w]*\/phrase';/m;

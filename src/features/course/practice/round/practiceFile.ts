@@ -61,7 +61,7 @@ const roundSchema = pipe(
     position: wholeNumber(0),
     start: object({
       facts: record(string(), string()),
-      failures: array(nullable(string())),
+      values: optional(array(nullable(string()))),
       lastOffset: optional(number()),
     }),
   }),

@@ -1,3 +1,4 @@
+import { fixedCommand } from '../../../../base/text/phrase';
 import { makeTrustedFolder } from '../../../../storage/files/createCluster';
 import { restoreCluster } from '../../../../storage/files/savedClusters';
 import { resetStepRuns, stepRunsIn } from '../../../../storage/files/stepRuns';
@@ -40,7 +41,7 @@ export class Round {
   /** @throws CliRefusal unless the commands use the cluster of a round */
   static active(context: CliContext): Round {
     const round = isPractising() ? Round.find(context) : undefined;
-    if (!round) throw new CliRefusal(['No round is running. Begin one: kafka-lab practice']);
+    if (!round) throw new CliRefusal(['No round is running. Begin one: {0}', fixedCommand`kafka-lab practice`]);
     return round;
   }
 
@@ -54,7 +55,7 @@ export class Round {
       items,
       pool,
       position: 0,
-      start: { facts: {}, failures: [] },
+      start: { facts: {} },
     };
     const round = new Round(context, home, stored, cards);
     await round.prepare();
@@ -132,7 +133,7 @@ export class Round {
       makeTrustedFolder(folder);
       keepBrokenCluster(clusterFileIn(folder));
       restoreCluster(sandbox.cluster, clusterFileIn(folder));
-      this.stored.start = { ...start, failures: [...start.failures] };
+      this.stored.start = { ...start, values: start.values?.slice() };
     });
     resetStepRuns(folder);
     this.save();

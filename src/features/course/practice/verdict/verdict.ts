@@ -1,6 +1,6 @@
-import { english, type Phrase } from '../../../../base/text/phrase';
+import type { Phrase } from '../../../../base/text/phrase';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
-import { evaluateCheck, isBrokenForGood } from '../../../common/checks/check';
+import { isBrokenForGood, queryValue } from '../../../common/checks/check';
 import type { Exercise } from '../format/exercise';
 import { isRightAnswer } from './answer';
 import { Attempt } from './attempt';
@@ -12,8 +12,8 @@ import { hasWrongValue } from './wrongValue';
 /** The cluster after the set-up, as far as the verdict needs it. */
 export interface Start {
   readonly facts: Facts;
-  /** For each check, its message in English if it fails, and else null. */
-  readonly failures: readonly (string | null)[];
+  /** What each check has read, or null if its subject did not exist. Without them, only the facts show a beginning. */
+  readonly values?: readonly (string | null)[] | undefined;
   /** The end of the set-up in the history. Without it, only the present moment is judged. */
   readonly lastOffset?: number | undefined;
 }
@@ -29,12 +29,11 @@ export type Verdict =
   | { readonly kind: 'harmful'; readonly reason: Phrase; readonly isFinalInKafka: boolean };
 
 export function startOf(view: StoredCluster, exercise: Exercise): Start {
-  return { facts: factsOf(view), failures: failuresOf(view, exercise), lastOffset: view.past.lastOffset() };
+  return { facts: factsOf(view), values: valuesOf(view, exercise), lastOffset: view.past.lastOffset() };
 }
 
-function failuresOf(view: StoredCluster, { checks }: Exercise): Start['failures'] {
-  const results = checks.map((text) => evaluateCheck(view, conditionOf(text)));
-  return results.map(({ passed, message }) => (passed ? null : english(message)));
+function valuesOf(view: StoredCluster, { checks }: Exercise): readonly (string | null)[] {
+  return checks.map((text) => queryValue(view, conditionOf(text)) ?? null);
 }
 
 /** Judges the cluster, whichever commands led to it. @param answer the learner's answer to a question */
@@ -48,7 +47,9 @@ export function verdictOn(view: StoredCluster, exercise: Exercise, start: Start,
     return { kind: 'wrong', reason: ['The answer is not {0}.', answer] };
   const [[failed], [detour]] = [attempt.failed, attempt.changesRated('detour')];
   if (failed) {
-    const hasBegun = attempt.changes.length > 0 || failuresOf(view, exercise).join() !== start.failures.join();
+    const hasBegun =
+      attempt.changes.length > 0 ||
+      valuesOf(view, exercise).some((value, at) => start.values && value !== start.values[at]);
     return hasBegun ? { kind: 'open', reason: whatRemains(view, failed) } : { kind: 'open' };
   }
   if (detour) return { kind: 'open', reason: leftOver(detour) };
