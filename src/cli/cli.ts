@@ -2,7 +2,7 @@ import { type Command, CommanderError, Help, type HelpConfiguration } from 'comm
 import { profiles } from '../base/profiles/profiles';
 import { wrapWords } from '../base/text/columns';
 import { languageCodes } from '../base/text/language';
-import type { Phrase } from '../base/text/phrase';
+import { fixedCommand, type Phrase } from '../base/text/phrase';
 import { UnknownEncoding } from '../base/text/unknownEncoding';
 import { currentActivity } from '../features/common/activity/current';
 import {
@@ -176,10 +176,10 @@ const firstLesson = [
 
 const nextSteps: readonly Phrase[] = [
   ['It stops one of three brokers. Which broker leads orders-0 then, and why?'],
-  ['Watch a lesson: kafka-lab tour    Start a lab: kafka-lab lab start 1'],
+  ['Watch a lesson: {0}    Start a lab: {1}', fixedCommand`kafka-lab tour`, fixedCommand`kafka-lab lab start 1`],
   ['The report after each change: KAFKA_LAB_REPORT=never, or =always for a log'],
   ['For Korean, add --lang ko to a command of kafka-lab, or set LANG=ko_KR.UTF-8'],
-  ['Help for a command: kafka-lab help COMMAND    Version: kafka-lab --version'],
+  ['Help for a command: {0}    Version: {1}', fixedCommand`kafka-lab help COMMAND`, fixedCommand`kafka-lab --version`],
 ];
 
 /** Only `--all` gives the whole help, whose beginning would scroll away. */

@@ -1,6 +1,7 @@
 import { type Command, Option } from 'commander';
 import type { TopicPartition } from '../base/protocol/topicPartition';
 import { type CliContext, CliUsageError } from '../features/common/command/context';
+import { suggested } from '../features/common/command/hints/suggestedCommand';
 import { emptyDirs } from '../features/operations/faults/emptyDirs';
 import { runFault } from '../features/operations/faults/faults';
 import { type AfterOption, cancelPending } from '../features/operations/faults/schedule';
@@ -222,7 +223,10 @@ function addDelayCommand(fault: Command, context: CliContext): void {
       const peer = second === undefined ? undefined : first;
       const delayMs = parseDuration(second ?? first ?? '');
       if (delayMs === undefined || delayMs > maxDelayMs)
-        throw new CliUsageError(['write a delay with its unit, at most 1h: kafka-lab fault delay {0} 200ms', node]);
+        throw new CliUsageError([
+          'write a delay with its unit, at most 1h: {0}',
+          suggested`kafka-lab fault delay ${node} 200ms`,
+        ]);
       if (peer !== undefined && peer !== 'clients' && !isNodeId(peer))
         throw new CliUsageError(["a link to '{0}' cannot be slowed down. Write the id of a broker, or clients.", peer]);
       const other = peer === undefined || peer === 'clients' ? (peer ?? 'all') : Number(peer);

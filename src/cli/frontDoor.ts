@@ -1,5 +1,5 @@
 import { padEnd } from '../base/text/columns';
-import type { Message, Translator } from '../base/text/phrase';
+import { fixedCommand, type Message, type Translator } from '../base/text/phrase';
 import { startHeading } from './help';
 
 type Row = readonly [command: string, purpose: Message];
@@ -31,7 +31,7 @@ function section(heading: Message, rows: readonly Row[], translate: Translator):
 export function mainToolLines(translate: Translator): readonly string[] {
   return [
     ...section(["Kafka's tools, with --bootstrap-server localhost:9092:"], toolRows, translate),
-    translate(['If your shell does not find them: kafka-lab help env']),
+    translate(['If your shell does not find them: {0}', fixedCommand`kafka-lab help env`]),
   ];
 }
 
@@ -51,7 +51,11 @@ function mainCommandLines(translate: Translator): readonly string[] {
 export function frontDoorLines(translate: Translator): readonly string[] {
   return [
     ...mainCommandLines(translate),
-    translate(['All commands: kafka-lab help --all    One command: kafka-lab help COMMAND']),
+    translate([
+      'All commands: {0}    One command: {1}',
+      fixedCommand`kafka-lab help --all`,
+      fixedCommand`kafka-lab help COMMAND`,
+    ]),
   ];
 }
 
@@ -59,8 +63,16 @@ export function frontDoorLines(translate: Translator): readonly string[] {
 export function shortHelpLines(translate: Translator, manualPath: string): readonly string[] {
   return [
     ...mainCommandLines(translate),
-    translate(['All commands: kafka-lab help --all    One command: kafka-lab help COMMAND']),
-    translate(['Common questions: kafka-lab help faq    Version: kafka-lab --version']),
+    translate([
+      'All commands: {0}    One command: {1}',
+      fixedCommand`kafka-lab help --all`,
+      fixedCommand`kafka-lab help COMMAND`,
+    ]),
+    translate([
+      'Common questions: {0}    Version: {1}',
+      fixedCommand`kafka-lab help faq`,
+      fixedCommand`kafka-lab --version`,
+    ]),
     translate(['The report after each change: KAFKA_LAB_REPORT=never, or =always for a log']),
     translate(['For Korean, add --lang ko to a command of kafka-lab, or set LANG=ko_KR.UTF-8']),
     translate(['The manual: {0}', manualPath]),

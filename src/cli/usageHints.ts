@@ -3,7 +3,7 @@ import { parsePartitionName } from '../base/protocol/topicPartition';
 import type { Phrase } from '../base/text/phrase';
 import type { CliContext } from '../features/common/command/context';
 import { hasCluster, whereClusterIs } from '../features/common/command/hints/clusterHere';
-import { suggestedLine } from '../features/common/command/hints/suggestedCommand';
+import { suggested, suggestedLine } from '../features/common/command/hints/suggestedCommand';
 import { worksNow } from '../features/course/exams/worksNow';
 import { join } from '../host/paths';
 import { namesOf } from './fittedCall';
@@ -110,7 +110,7 @@ export function hintAtUsage(
     const role = /^(broker|controller) /.exec(namesOf(command).join(' '))?.[1];
     const usage: Phrase = ['Usage: {0}', `${line} ${command.usage()}`];
     const needsIds = role && command.declaredPurpose?.on === 'node' && worksNow([role, 'list'], context);
-    return needsIds ? ['{0}. The ids: kafka-lab {1} list', usage, role] : usage;
+    return needsIds ? ['{0}. The ids: {1}', usage, suggested`kafka-lab ${role} list`] : usage;
   }
   if (typed.some((word) => clusterOptions.test(word) && !hasOption(command, word))) return manyClusters;
   if (command.commands.length > 0) return undefined;

@@ -1,5 +1,5 @@
 import type { Sentence } from './korean/sentences';
-import { shellText, windowsText } from './shell';
+import { shellText, templateWords, windowsText } from './shell';
 
 /**
  * A text that can be translated: either a string that is the same in all languages, or an English sentence followed by
@@ -18,9 +18,9 @@ const quoting = { $posix: shellText, $windows: windowsText } as const;
 
 export const isCommand = (phrase: Message): phrase is Command => phrase[0] === '$posix' || phrase[0] === '$windows';
 
-/** The tag of a command whose words are all fixed, so that every shell reads them alike. */
-export function fixedCommand([line]: TemplateStringsArray): Command {
-  return ['$posix', ...line!.split(' ')];
+/** The tag of a command whose words every shell reads alike: fixed ones, ids, and names without special characters. */
+export function fixedCommand(texts: TemplateStringsArray, ...values: readonly (string | number)[]): Command {
+  return ['$posix', ...templateWords(texts, values).map(({ text }) => text)];
 }
 
 /** The command as the user types it, for a printer that lays it out as code. */

@@ -1,3 +1,4 @@
+import { fixedCommand } from '../../base/text/phrase';
 import { isDrillRunning } from '../../storage/locations/drillFolder';
 import { type CliContext, CliRefusal } from '../common/command/context';
 import { DrillCatalog, type DrillFile } from './drills/format/catalog';
@@ -31,7 +32,12 @@ function newDrillLink(
 ): DrillLink {
   const catalog = new DrillCatalog(packageFolder);
   const file = name === undefined ? catalog.choose(seed, level) : catalog.find(name);
-  if (!file) throw new CliRefusal(['There is no drill {0}. See the drills: kafka-lab drill list', name ?? '']);
+  if (!file)
+    throw new CliRefusal([
+      'There is no drill {0}. See the drills: {1}',
+      name ?? '',
+      fixedCommand`kafka-lab drill list`,
+    ]);
   // This fails if the drill does not have the level.
   scenarioOf(catalog, file, seed, level);
   return linkOfDrill(file, seed, level);

@@ -28,7 +28,7 @@ import { isReplayed } from '../../storage/sessions/openSessions';
 import { batchOf } from '../common/command/cluster/smallestBatch';
 import { type CliContext, CliExit, CliRefusal, causeOf } from '../common/command/context';
 import { ignoreFailedSearch, printHintLine, showsHints } from '../common/command/hints/hint';
-import { explainCommand } from '../common/command/hints/suggestedCommand';
+import { explainCommand, suggested } from '../common/command/hints/suggestedCommand';
 import { localized, userTranslator } from '../common/command/language';
 import { printWrapped } from '../common/command/printing/output';
 import { commandEnvironment } from '../common/command/toolRuns/commandEnvironment';
@@ -146,9 +146,9 @@ async function writeRecords(
     const doubled = session.read((view) => doubledCount(view, causeOf(context).words, firstHistoryOffset));
     if (doubled > 0)
       printWrapped(context, [
-        'A retry has added {0} to the log again, because the producer is not idempotent: kafka-lab ledger {1}',
+        'A retry has added {0} to the log again, because the producer is not idempotent: {1}',
         countPhrase(doubled, 'record'),
-        topic,
+        suggested`kafka-lab ledger ${topic}`,
       ]);
     // With `--acks all`, explain how long each acknowledgement took. Without --acks, explain only the acknowledgements
     // for which the leader waited for followers.

@@ -1,4 +1,4 @@
-import { countPhrase, type Phrase } from '../../base/text/phrase';
+import { countPhrase, fixedCommand, type Phrase } from '../../base/text/phrase';
 import { setCatchUpTime, setCopyRate } from '../../sim/cluster/catchUp';
 import { type FetchStep, runFetchStep } from '../../sim/log/stepwiseFetches';
 import { isReplicationStepwise, setStepwiseReplication } from '../../sim/operations/faults';
@@ -21,7 +21,10 @@ export interface CatchUpOptions {
 /** `kafka-lab replication catch-up` */
 export function chooseCatchUp(context: CliContext, durationMs: number | undefined, { rate }: CatchUpOptions): void {
   if (durationMs === undefined && rate === undefined)
-    throw new CliRefusal(['Give a duration, a rate, or both: kafka-lab replication catch-up 45s --rate 20MB']);
+    throw new CliRefusal([
+      'Give a duration, a rate, or both: {0}',
+      fixedCommand`kafka-lab replication catch-up 45s --rate 20MB`,
+    ]);
   context.open().change(causeOf(context), (turn) => {
     if (rate !== undefined) setCopyRate(turn, rate === 'unlimited' ? undefined : rate);
     if (durationMs !== undefined) setCatchUpTime(turn, durationMs);
@@ -40,7 +43,8 @@ export function fetchOnce(context: CliContext): void {
   const step = session.change(causeOf(context), (turn) => {
     if (!isReplicationStepwise(turn))
       throw new CliRefusal([
-        'No step is pending: followers fetch immediately. To change that: kafka-lab replication stepwise',
+        'No step is pending: followers fetch immediately. To change that: {0}',
+        fixedCommand`kafka-lab replication stepwise`,
       ]);
     return runFetchStep(turn);
   });

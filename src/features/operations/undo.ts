@@ -1,4 +1,4 @@
-import { countPhrase, type Phrase } from '../../base/text/phrase';
+import { countPhrase, fixedCommand, type Phrase } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
 import type { UndoRedoResult } from '../../sim/model/store';
 import { renewMarkers } from '../common/command/cluster/markedDirs';
@@ -32,10 +32,9 @@ function requireCommands(result: UndoRedoResult, verb: 'take back' | 'repeat', s
   const { available } = result;
   if (available === 0) throw new CliRefusal([`There is nothing to ${verb}`]);
   throw new CliRefusal([
-    `You can ${verb} only {0}: kafka-lab {1} {2}`,
+    `You can ${verb} only {0}: {1}`,
     countPhrase(available, 'command'),
-    subcommand,
-    available,
+    fixedCommand`kafka-lab ${subcommand} ${available}`,
   ]);
 }
 

@@ -1,4 +1,5 @@
 import { printEnvelope } from '../../base/text/envelope';
+import { fixedCommand } from '../../base/text/phrase';
 import { timeFormatter } from '../../base/text/timeText';
 import { metadataPaths } from '../../sim/cluster/kraft/metadataFiles';
 import { type MetadataEntry, readMetadataLog } from '../../sim/cluster/kraft/readMetadataLog';
@@ -45,9 +46,13 @@ function requireQuorum(view: ClusterView): void {
   // In this phase of a migration, a KRaft controller is already active and also writes each change to ZooKeeper.
   if (kraftHasTakenOver(view))
     throw new CliRefusal([
-      "You can read the quorum's log only after the brokers have moved to KRaft: kafka-lab migrate next",
+      "You can read the quorum's log only after the brokers have moved to KRaft: {0}",
+      fixedCommand`kafka-lab migrate next`,
     ]);
-  throw new CliRefusal(['This cluster keeps its metadata in ZooKeeper: zookeeper-shell localhost:2181']);
+  throw new CliRefusal([
+    'This cluster keeps its metadata in ZooKeeper: {0}',
+    fixedCommand`zookeeper-shell localhost:2181`,
+  ]);
 }
 
 function* entriesFrom(from: number, entries: Iterable<MetadataEntry>): Iterable<MetadataEntry> {

@@ -1,7 +1,7 @@
 import { padEnd } from '../../base/text/columns';
 import { printEnvelope } from '../../base/text/envelope';
 import type { Sentence } from '../../base/text/korean/sentences';
-import { countPhrase } from '../../base/text/phrase';
+import { countPhrase, fixedCommand } from '../../base/text/phrase';
 import { damagedFileError } from '../../host/files/fileErrors';
 import { clusterViolations, HistoryChecker, invariants, type Violation } from '../../sim/cluster/invariants';
 import type { StoredCluster } from '../../sim/model/storedCluster';
@@ -66,7 +66,7 @@ export async function verifyCluster(context: CliContext, options: FormatOption):
       'Failed checks: {0} of {1}. The file is damaged, or kafka-lab has a bug. Report it with the output of: {2}',
       failedCount,
       checks.length,
-      'kafka-lab events --format json',
+      fixedCommand`kafka-lab events --format json`,
     ]);
 }
 
@@ -80,8 +80,9 @@ function* checkLines(checks: readonly Check[], lostRecords: number, { paint, tra
   }
   if (lostRecords === 0) return;
   const text = translate([
-    '{0} after an acknowledgement (kafka-lab ledger --problems)',
+    '{0} after an acknowledgement ({1})',
     countPhrase(lostRecords, 'record'),
+    fixedCommand`kafka-lab ledger --problems`,
   ]);
   yield `${paint.warning(label('lost'))}  ${text}`;
 }

@@ -17,7 +17,7 @@ export class ClusterFileError extends Error {
 /** There is no file at the cluster's path. */
 export class NoClusterError extends ClusterFileError {
   constructor(readonly path: string) {
-    super(['There is no cluster here (no {0}). Create one with: kafka-lab init', path]);
+    super(['There is no cluster here (no {0}). Create one with: {1}', path, fixedCommand`kafka-lab init`]);
   }
 }
 

@@ -1,4 +1,4 @@
-import { type Message, offeredCommand } from '../../base/text/phrase';
+import { fixedCommand, type Message, offeredCommand } from '../../base/text/phrase';
 import type { ClusterNode, PartitionKey } from '../model/cluster';
 import { allDirsOf, logDirsOf, metadataDirOf } from '../model/logDirs';
 import { faultRecord } from '../model/records';
@@ -56,5 +56,10 @@ export function fullDiskProblem(view: ClusterView, broker: ClusterNode): Message
   return dir === undefined
     ? undefined
     : // The id is for the sentence that a drill prints instead.
-      ['{0} is full. Free some space: {2}', dir, broker.id, offeredCommand('recovery', ['fault', 'clear', broker.id])];
+      [
+        '{0} is full. Free some space: {2}',
+        dir,
+        fixedCommand`kafka-lab log ${broker.id}`,
+        offeredCommand('recovery', ['fault', 'clear', broker.id]),
+      ];
 }

@@ -1,4 +1,4 @@
-import { firstNames, type Message, offering } from '../../base/text/phrase';
+import { firstNames, fixedCommand, type Message, offering } from '../../base/text/phrase';
 import type { ClusterNode } from '../model/cluster';
 import { projectOf } from '../model/containers';
 import { hasProcess, isBroker } from '../model/liveness';
@@ -12,7 +12,8 @@ const maxListedPartitions = 3;
 
 /** The error of a command that needs a node, after `kafka-lab init --empty`. */
 export const noNodesMessage: Message = offering('recovery', [
-  'This cluster has no node yet. Start the first one: kafka-server-start FILE',
+  'This cluster has no node yet. Start the first one: {0}',
+  fixedCommand`kafka-server-start FILE`,
 ]);
 
 /** Why a command cannot add a node to this cluster. Undefined if it can. */
@@ -23,7 +24,8 @@ export function addNodeProblem(view: ClusterView): Message | undefined {
 
 /** The error of a command that would add or remove a node of a cluster from a compose file. */
 export const composeNodesMessage: Message = offering('outage', [
-  'The nodes of this cluster come from a compose file. Edit the file, then run: docker compose up',
+  'The nodes of this cluster come from a compose file. Edit the file, then run: {0}',
+  fixedCommand`docker compose up`,
 ]);
 
 /** The id for a new broker. It follows the highest broker id, but skips the ids of controllers. */

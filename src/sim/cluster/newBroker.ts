@@ -1,7 +1,7 @@
 import { configCatalog } from '../../base/profiles/configs/configCatalog';
 import { settingIn } from '../../base/profiles/settingValues';
 import { err, ok, type Result } from '../../base/result';
-import type { Message } from '../../base/text/phrase';
+import { fixedCommand, type Message } from '../../base/text/phrase';
 import { givenHostNames } from '../model/hostNames';
 import { brokerLocation } from '../model/listeners';
 import { hasProcess, isBroker, isController } from '../model/liveness';
@@ -147,9 +147,10 @@ function joinRefusal(turn: Turn, id: number, fileProperties: ReadonlyMap<string,
     return refused(['{0}={1} is for KRaft, and this cluster has ZooKeeper', rolesConfig, roles]);
   if (roles !== undefined && roles.trim() !== defaultRoles)
     return refused([
-      '{0}={1}, but a broker is expected. For a controller: kafka-lab controller add',
+      '{0}={1}, but a broker is expected. For a controller: {2}',
       rolesConfig,
       roles,
+      fixedCommand`kafka-lab controller add`,
     ]);
   if (turn.node(id)) return refused(['id {0} is taken. Use {1}', id, freeIdSetting(turn)]);
   const foreignConfig = quorumAddressConfigs.find(

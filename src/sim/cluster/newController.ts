@@ -1,6 +1,6 @@
 import { modeNames } from '../../base/profiles/profiles';
 import { err, ok, type Result } from '../../base/result';
-import type { Message } from '../../base/text/phrase';
+import { fixedCommand, type Message } from '../../base/text/phrase';
 import { isController } from '../model/liveness';
 import { maxNodeId } from '../model/nodeIds';
 import { bootstrapServer, controllerPort, freePort } from '../model/ports';
@@ -56,7 +56,10 @@ function staticQuorumMessage(turn: Turn): Message {
     return [
       '{0}. {1}',
       ["the quorum's voters are fixed while kraft.version is 0"],
-      ['Raise it: kafka-features --bootstrap-server {0} upgrade --feature kraft.version=1', bootstrapServer(turn)],
+      [
+        'Raise it: {0}',
+        fixedCommand`kafka-features --bootstrap-server ${bootstrapServer(turn)} upgrade --feature kraft.version=1`,
+      ],
     ];
   // While ZooKeeper is used, the default number of separate controllers is 0.
   const usesKRaft = turn.controller.quorum.defaultControllerCount > 0;

@@ -1,4 +1,4 @@
-import { type Message, nodePhrase, offeredCommand, offering, verbatim } from '../../base/text/phrase';
+import { fixedCommand, type Message, nodePhrase, offeredCommand, offering, verbatim } from '../../base/text/phrase';
 import { shellLine } from '../../base/text/shell';
 import type { ClusterNode } from '../model/cluster';
 import { controllerProfile } from '../model/controllerProfile';
@@ -63,9 +63,12 @@ export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
   // The broker waits for a ZooKeeper that has failed. `zooKeeperStartRefusal` then decides at its return.
   const waitsForZooKeeper = zooKeeperOutage(turn) !== undefined;
   if (isZooKeeperStopped(turn) && !waitsForZooKeeper)
-    return cannotStart(offering('recovery', ['ZooKeeper is not running. Start it: zookeeper-server-start FILE']), {
-      reason: 'no-zookeeper',
-    });
+    return cannotStart(
+      offering('recovery', ['ZooKeeper is not running. Start it: {0}', fixedCommand`zookeeper-server-start FILE`]),
+      {
+        reason: 'no-zookeeper',
+      },
+    );
   const clusterError = earlierClusterProblem(turn, node);
   if (clusterError) return cannotStart(clusterError.message, clusterError.failure);
   const diskError = fullDiskProblem(turn, node);
@@ -79,7 +82,7 @@ export function startNode(turn: Turn, node: ClusterNode): Refusal | undefined {
         '{0}. Repair the disk: {2}. Or give up its records: {3}',
         dirsError,
         // For the sentence that a drill prints instead
-        node.id,
+        fixedCommand`kafka-lab log ${node.id}`,
         offeredCommand('recovery', ['fault', 'clear', node.id]),
         offeredCommand('recovery', ['fault', 'lose-disk', node.id]),
       ],
@@ -213,7 +216,7 @@ function formatAdvice(turn: Turn, node: ClusterNode, problem: StorageProblem): M
   const { id, role } = node;
   // `unformatted` says which directories to format. It is 'none' if a directory belongs to another node or cluster.
   if (problem.unformatted === 'none')
-    return ['Replace the disk with an empty one: kafka-lab fault lose-disk {0} --unformatted', id];
+    return ['Replace the disk with an empty one: {0}', fixedCommand`kafka-lab fault lose-disk ${id} --unformatted`];
   const file = `server-${id}.properties`;
   const config = shellLine`kafka-lab ${role === 'controller' ? role : 'broker'} config ${id} > ${file}`;
   return ['Format it: {0}, then {1}', config, formatCommand(turn, file, node, problem)];

@@ -1,5 +1,5 @@
 import { lastZooKeeperProfile } from '../../base/profiles/profiles';
-import type { Message, Phrase } from '../../base/text/phrase';
+import { fixedCommand, type Message, type Phrase } from '../../base/text/phrase';
 import { shellLine } from '../../base/text/shell';
 
 // What is stored about a compose file has no sentences. This file gives the sentence for each stored cause.
@@ -122,5 +122,8 @@ export const composeMigrationMessage: Message = [
 
 /** Why the tools fail in a container with the variable JMX_PORT. */
 export function jmxAdvice(container: string): Message {
-  return ['Kafka holds JMX_PORT, so the tools fail in its container. Use: docker exec -e JMX_PORT= {0} ...', container];
+  return [
+    'Kafka holds JMX_PORT, so the tools fail in its container. Use: {0}',
+    fixedCommand`docker exec -e JMX_PORT= ${container} ...`,
+  ];
 }

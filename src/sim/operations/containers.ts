@@ -1,4 +1,4 @@
-import { type Message, offering } from '../../base/text/phrase';
+import { fixedCommand, type Message, offering } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
 import type { Waiting } from '../../base/waiting';
 import { startKafkaIn } from '../cluster/containers/containerNodes';
@@ -122,7 +122,9 @@ function startRank(container: Container): number {
 export function startContainer(turn: Turn, container: Container): void {
   const { name, program, exitsAtStart, state, image } = container;
   if (state === 'paused')
-    throw new RefusedOperation(offering('recovery', ['The container {0} is paused: docker unpause {0}', name]));
+    throw new RefusedOperation(
+      offering('recovery', ['The container {0} is paused: {1}', name, fixedCommand`docker unpause ${name}`]),
+    );
   const takenPort = takenPortProblem(turn, container);
   if (takenPort) throw new RefusedOperation(takenPort);
   const initCommand = shellText(['kafka-lab', 'init', '--compose', projectOf(turn)!.file]);
@@ -206,7 +208,9 @@ export function pauseContainers(session: OperatedCluster, cause: CommandCause, n
     for (const container of existingContainers(turn, names)) {
       const { name, state } = container;
       if (state === 'paused')
-        throw new RefusedOperation(offering('recovery', ['The container {0} is paused: docker unpause {0}', name]));
+        throw new RefusedOperation(
+          offering('recovery', ['The container {0} is paused: {1}', name, fixedCommand`docker unpause ${name}`]),
+        );
       if (state !== 'running') throw new RefusedOperation(['The container {0} is not running', name]);
       signal(turn, container, pauseNode, { state: 'paused' });
     }

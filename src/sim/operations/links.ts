@@ -1,4 +1,4 @@
-import type { Message } from '../../base/text/phrase';
+import { fixedCommand, type Message } from '../../base/text/phrase';
 import { cutLink, delayLink } from '../cluster/linkChanges';
 import { noLeader } from '../model/cluster';
 import type { FaultOf, LinkGroup } from '../model/faults';
@@ -43,7 +43,11 @@ function controllersOf(turn: Turn, node: number): number | LinkGroup {
   const { id } = turn.activeController();
   if (id === noLeader) throw new RefusedOperation(['no broker is the controller now']);
   if (id === node)
-    throw new RefusedOperation(['broker {0} is the controller itself. Try: kafka-lab fault cut {0} zookeeper', id]);
+    throw new RefusedOperation([
+      'broker {0} is the controller itself. Try: {1}',
+      id,
+      fixedCommand`kafka-lab fault cut ${id} zookeeper`,
+    ]);
   return id;
 }
 

@@ -1,7 +1,7 @@
 import { hasOldEffect } from '../../base/oldEffects';
 import type { ProfileId } from '../../base/profiles/profile';
 import { profiles } from '../../base/profiles/profiles';
-import { offeredCommand } from '../../base/text/phrase';
+import { fixedCommand, offeredCommand } from '../../base/text/phrase';
 import { shellLine } from '../../base/text/shell';
 import type { Waiting } from '../../base/waiting';
 import { withoutWait } from '../../base/waiting';
@@ -150,10 +150,10 @@ export function openForMigration(open: () => MigratingCluster): MigratingCluster
   const migratableProfile = Object.values(profiles).find((profile) => profile.migration?.from === profile.id)!.id;
   if (!hasMigration)
     throw new RefusedOperation([
-      'Kafka {0} ({1}) has no migration. To try one, run this in an empty folder: kafka-lab init --profile {2}',
+      'Kafka {0} ({1}) has no migration. To try one, run this in an empty folder: {2}',
       kafkaVersion,
       id,
-      migratableProfile,
+      fixedCommand`kafka-lab init --profile ${migratableProfile}`,
     ]);
   return session;
 }

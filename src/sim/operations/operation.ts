@@ -1,5 +1,5 @@
 import type { TopicPartition } from '../../base/protocol/topicPartition';
-import { offering, type Phrase, PhraseError } from '../../base/text/phrase';
+import { fixedCommand, offering, type Phrase, PhraseError } from '../../base/text/phrase';
 import type { Cause } from '../model/causes';
 import type { ClockWaits } from '../model/clockWaits';
 import type { ClusterNode, Partition } from '../model/cluster';
@@ -60,21 +60,28 @@ export function unknownNode(id: number, nodes: readonly ClusterNode[], role: Rol
     return new RefusedOperation(['There is no {0}. Valid ids: {1}', node, nodes.map((each) => each.id).join(', ')]);
   if (role === 'controller')
     return new RefusedOperation(['There is no {0}: with ZooKeeper, a broker is the controller', node]);
-  return new RefusedOperation(offering('recovery', ['There is no {0}. Start it: kafka-server-start FILE', node]));
+  return new RefusedOperation(
+    offering('recovery', ['There is no {0}. Start it: {1}', node, fixedCommand`kafka-server-start FILE`]),
+  );
 }
 
 /** @throws RefusedOperation if there is no such partition */
 export function existingPartition(view: ClusterView, name: TopicPartition): Partition {
   const partition = findPartition(view, name);
   if (!partition)
-    throw new RefusedOperation(['There is no partition {0}. See: kafka-lab status', `${name.topic}-${name.partition}`]);
+    throw new RefusedOperation([
+      'There is no partition {0}. See: {1}',
+      `${name.topic}-${name.partition}`,
+      fixedCommand`kafka-lab status`,
+    ]);
   return partition;
 }
 
 /** @throws RefusedOperation if there is no such broker */
 export function existingBroker(turn: Turn, id: number): ClusterNode {
   const node = turn.node(id);
-  if (!node || !isBroker(node)) throw new RefusedOperation(['There is no broker {0}. See: kafka-lab broker list', id]);
+  if (!node || !isBroker(node))
+    throw new RefusedOperation(['There is no broker {0}. See: {1}', id, fixedCommand`kafka-lab broker list`]);
   return node;
 }
 

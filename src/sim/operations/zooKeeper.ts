@@ -1,5 +1,5 @@
 import { hasOldEffect } from '../../base/oldEffects';
-import { type Message, offeredCommand, offering } from '../../base/text/phrase';
+import { fixedCommand, type Message, offeredCommand, offering } from '../../base/text/phrase';
 import { isZooKeeper, updateContainer } from '../cluster/containers/storedProject';
 import { withoutZooKeeperDir, zooKeeperDirs, zooKeeperDirsMeta } from '../cluster/zookeeper/dataDirs';
 import { loseZooKeeperData } from '../cluster/zookeeper/dataLoss';
@@ -46,7 +46,7 @@ function start(turn: Turn, servers: readonly Container[]): void {
   for (const server of servers.filter((each) => !isUp(each) && each.state !== 'removed')) startContainer(turn, server);
   if (isZooKeeperStopped(turn))
     throw new RefusedOperation(
-      offering('outage', ['Too few containers of ZooKeeper can start. Try: docker compose up -d']),
+      offering('outage', ['Too few containers of ZooKeeper can start. Try: {0}', fixedCommand`docker compose up -d`]),
     );
 }
 

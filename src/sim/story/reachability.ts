@@ -1,4 +1,4 @@
-import type { Phrase } from '../../base/text/phrase';
+import { fixedCommand, type Message, type Phrase } from '../../base/text/phrase';
 import { Addresses, type ClientPlace, clientPlaces } from '../model/addresses';
 import type { Origin } from '../model/clientLocations';
 import type { ClusterNode } from '../model/cluster';
@@ -100,8 +100,15 @@ export function wrongAddresses(view: ClusterView, place: ClientPlace): readonly 
     return origins.flatMap((origin): WrongAddress[] => {
       const reason = reachability.wrongAddress(origin, broker);
       const [from, subject] = origin === place ? [place, clientPhrases[place]] : (['brokers', ['Brokers']] as const);
-      const sentence = '{0} get a wrong address for broker {1}: {2} (kafka-lab explain broker {1})';
-      return reason ? [{ broker: id, from, text: [sentence, subject, id, reason] }] : [];
+      if (!reason) return [];
+      const text: Message = [
+        '{0} get a wrong address for broker {1}: {2} ({3})',
+        subject,
+        id,
+        reason,
+        fixedCommand`kafka-lab explain broker ${id}`,
+      ];
+      return [{ broker: id, from, text }];
     });
   });
 }

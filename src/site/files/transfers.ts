@@ -1,5 +1,5 @@
 import { err, type Result } from '../../base/result';
-import type { Phrase } from '../../base/text/phrase';
+import { fixedCommand, type Phrase } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
 import { offerDownload } from '../page/download';
 import { engine } from '../page/engineClient';
@@ -61,7 +61,10 @@ export function safeguardTexts({ snapshot, leavesLab, leavesLink }: Safeguard): 
   if (leavesLink) texts.push(['This leaves the cluster of the link.']);
   if (leavesLab) texts.push(['This leaves the lab or drill. Your progress is kept.']);
   if (snapshot !== undefined)
-    texts.push(['Your own cluster is kept as a snapshot. To return to it: kafka-lab snapshot restore {0}', snapshot]);
+    texts.push([
+      'Your own cluster is kept as a snapshot. To return to it: {0}',
+      fixedCommand`kafka-lab snapshot restore ${snapshot}`,
+    ]);
   return texts;
 }
 

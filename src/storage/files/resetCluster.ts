@@ -21,9 +21,10 @@ export function resetCluster(path: string, wallClock: () => number, recreate: (p
     const snapshot = snapshotsOf(path).find(({ name }) => name === importedSnapshotName);
     if (!snapshot || readFileSummary(snapshot.path).origin !== origin)
       throw new ClusterFileError([
-        '{0} was imported, and the snapshot {1} no longer exists. Import it again with: kafka-lab import FILE --force',
+        '{0} was imported, and the snapshot {1} no longer exists. Import it again with: {2}',
         path,
         importedSnapshotName,
+        fixedCommand`kafka-lab import FILE --force`,
       ]);
     restoreSnapshot(path, importedSnapshotName, wallClock);
   } else if (planJson === undefined)

@@ -1,5 +1,5 @@
 import { compareTexts } from '../../base/compareTexts';
-import type { Phrase } from '../../base/text/phrase';
+import { fixedCommand, type Phrase } from '../../base/text/phrase';
 import { ClusterFileError, NoClusterError, withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
 import { unlessMissing } from '../../host/files/unlessMissing';
@@ -103,7 +103,11 @@ function requireSnapshot(clusterPath: string, name: string): string {
     if (names.length === 0 && !pathExists(clusterPath)) throw new NoClusterError(clusterPath);
     throw new ClusterFileError(
       names.length === 0
-        ? ['There is no snapshot {0}. The cluster has no snapshots. Create one with: kafka-lab snapshot save {0}', name]
+        ? [
+            'There is no snapshot {0}. The cluster has no snapshots. Create one with: {1}',
+            name,
+            fixedCommand`kafka-lab snapshot save ${name}`,
+          ]
         : ['There is no snapshot {0}. Saved snapshots: {1}', name, names.join(', ')],
     );
   }

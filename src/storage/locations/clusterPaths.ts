@@ -1,3 +1,4 @@
+import { fixedCommand } from '../../base/text/phrase';
 import { unlessFailed } from '../../base/unlessFailed';
 import { keepDamaged } from '../../host/files/damagedFiles';
 import { ClusterFileError, withFileErrors } from '../../host/files/fileErrors';
@@ -182,7 +183,8 @@ export function homeOf(clusterFile: string): string {
  * @throws ClusterFileError for an invalid lab id
  */
 export function labFolder(home: string, id: string): string {
-  if (!isLabId(id)) throw new ClusterFileError(['There is no lab {0}. See the labs: kafka-lab lab list', id]);
+  if (!isLabId(id))
+    throw new ClusterFileError(['There is no lab {0}. See the labs: {1}', id, fixedCommand`kafka-lab lab list`]);
   return join(home, labsFolderName, id);
 }
 

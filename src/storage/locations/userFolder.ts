@@ -1,4 +1,4 @@
-import type { Message } from '../../base/text/phrase';
+import { fixedCommand, type Message } from '../../base/text/phrase';
 import { shellQuote, windowsQuote } from '../../base/text/shell';
 import { unlessFailed } from '../../base/unlessFailed';
 import { replaceText } from '../../host/files/wholeText';
@@ -51,9 +51,9 @@ export function withRecentFolders(message: Message, isBrief = false): Message {
   if (otherClusters.length > 0) text = ['{0}. Others are in: {1}', text, otherClusters.join(', ')];
   // PowerShell 5 has no &&.
   const labSentence = isForWindows
-    ? '{0}. Your last lab is in {1}. Open it with cd {2}, and then run: kafka-lab lab'
-    : '{0}. Your last lab is in {1}. Open it with: cd {2} && kafka-lab lab';
-  if (lastLab) text = [labSentence, text, lastLab, quote(lastLab)];
+    ? '{0}. Your last lab is in {1}. Open it with cd {2}, and then run: {3}'
+    : '{0}. Your last lab is in {1}. Open it with: cd {2} && {3}';
+  if (lastLab) text = [labSentence, text, lastLab, quote(lastLab), fixedCommand`kafka-lab lab`];
   if (otherLabs.length > 0) text = ['{0}. Other labs are in: {1}', text, otherLabs.join(', ')];
   return text;
 }

@@ -1,4 +1,5 @@
 import { dataView, toText } from '../../base/bytes';
+import { fixedCommand } from '../../base/text/phrase';
 import { isWiped, keepAndReport } from '../../host/files/damagedFiles';
 import { ClusterFileError, withFileErrors } from '../../host/files/fileErrors';
 import { journalSuffixes } from '../../host/files/ownership';
@@ -27,13 +28,18 @@ export function requireCluster(path: string): void {
     const stats = fileSystem().status(path);
     if (!stats.isFile())
       throw new ClusterFileError([
-        '{0} is {1}, not the file of a cluster. Move it away, then run: kafka-lab init',
+        '{0} is {1}, not the file of a cluster. Move it away, then run: {2}',
         path,
         stats.isDirectory() ? ['a folder'] : ['a special file'],
+        fixedCommand`kafka-lab init`,
       ]);
     if (!isClusterFile(path))
       throw new ClusterFileError(
-        ['{0} is not a cluster of kafka-lab, or it is badly damaged. Move it away, then run: kafka-lab init', path],
+        [
+          '{0} is not a cluster of kafka-lab, or it is badly damaged. Move it away, then run: {1}',
+          path,
+          fixedCommand`kafka-lab init`,
+        ],
         isWiped(firstBytes(path, headerBytes)) ? path : undefined,
       );
   });

@@ -97,7 +97,7 @@ export const ledger: Output = {
   exempt: {
     'it is a label, or about the screen or the file': [
       ...['on {0}', 'offset {0}', 'epoch {0}', 'Not listed: {0}. See all: {1}'],
-      '{0} is damaged at offset {1}: {2}. Find everything that is damaged: kafka-lab verify',
+      '{0} is damaged at offset {1}: {2}. Find everything that is damaged: {3}',
     ],
     'no play has a missing record without a cause': ['no leader has it'],
     [claim('a loss names the needed events, and no others')]: ['{0}, and then {1}'],

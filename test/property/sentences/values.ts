@@ -19,6 +19,8 @@ export const number = value('\\d+', Number);
 export const numbers = value('\\d+(?:, ?\\d+)*', idsIn);
 export const partitionName = textLike('\\w+-\\d+');
 export const command = textLike('kafka-.+');
+/** The id at the end of a suggested command. */
+export const nodeOfCommand = value('kafka-lab [a-z ]+\\d+', (text) => idsIn(text)[0]!);
 
 /** Such as "3 partitions". */
 export const counted = (noun: string) => value(`\\d+ ${noun}s?`, Number.parseInt);

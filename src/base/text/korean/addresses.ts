@@ -22,8 +22,7 @@ export const addressSentences = {
     '이 주소는 접속하는 쪽의 컨테이너나 컴퓨터를 가리킵니다',
   'no listener accepts connections at this address': '이 주소에서 연결을 받는 리스너가 없습니다',
   'this address belongs to node {0}': '이 주소는 노드 {0}{을/를} 가리킵니다',
-  '{0} get a wrong address for broker {1}: {2} (kafka-lab explain broker {1})':
-    '{0}{이/가} 받는 브로커 {1}의 주소가 잘못되었습니다: {2} (kafka-lab explain broker {1})',
+  '{0} get a wrong address for broker {1}: {2} ({3})': '{0}{이/가} 받는 브로커 {1}의 주소가 잘못되었습니다: {2} ({3})',
   'More wrong addresses: {0}': '그 밖의 잘못된 주소: {0}개',
   'Broker {0} is in the container {1}, behind port {2} of this computer':
     '브로커 {0}: 컨테이너 {1}, 이 컴퓨터의 포트 {2}에 연결됨',
@@ -42,8 +41,7 @@ export const addressSentences = {
   'To change an address, start the broker with another setting:':
     '주소를 바꾸려면 설정을 바꿔 브로커를 다시 시작하세요.',
   'The follower on broker {0}': '팔로워인 브로커 {0}',
-  '{0} cannot reach the leader: {2} (kafka-lab explain broker {1})':
-    '{0}{이/가} 리더에 접속할 수 없습니다: {2} (kafka-lab explain broker {1})',
+  '{0} cannot reach the leader: {1} ({2})': '{0}{이/가} 리더에 접속할 수 없습니다: {1} ({2})',
   'Writes that arrive at the leader:': '쓰기가 리더에 도착하면:',
   'brokers that can be reached from {0}': '{0}에서 접속할 수 있는 브로커',
   'brokers that can be reached from here': '이 컴퓨터에서 접속할 수 있는 브로커',

@@ -23,15 +23,13 @@ export const changeSentences = {
   'kafka-lab cannot change {0} of an existing broker': 'kafka-lab에서는 기존 브로커의 {0} 설정을 바꿀 수 없습니다',
   '{0} is not a setting of brokers. Look for it with: {1}': '{0}{은/는} 브로커 설정이 아닙니다. 찾아보기: {1}',
   'broker {0} cannot start: {1}': '브로커 {0}{을/를} 시작할 수 없습니다: {1}',
-  "You can read the quorum's log only after the brokers have moved to KRaft: kafka-lab migrate next":
-    '쿼럼의 로그는 브로커까지 KRaft 모드가 된 뒤에 읽을 수 있습니다: kafka-lab migrate next',
-  'This cluster keeps its metadata in ZooKeeper: zookeeper-shell localhost:2181':
-    '이 클러스터의 메타데이터는 ZooKeeper에 있습니다: zookeeper-shell localhost:2181',
+  "You can read the quorum's log only after the brokers have moved to KRaft: {0}":
+    '쿼럼의 로그는 브로커까지 KRaft 모드가 된 뒤에 읽을 수 있습니다: {0}',
+  'This cluster keeps its metadata in ZooKeeper: {0}': '이 클러스터의 메타데이터는 ZooKeeper에 있습니다: {0}',
   'Added broker {0} on {1}. It has no replicas yet. Create a topic, or use kafka-reassign-partitions':
     '브로커 {0}{을/를} {1}에 추가했습니다. 아직 레플리카가 없습니다. 토픽을 새로 만들거나 kafka-reassign-partitions로 옮기세요',
   "{0} can't be read": '{0}{을/를} 읽을 수 없습니다',
-  'There is no controller {0}. See: kafka-lab controller list':
-    '컨트롤러 {0}{이/가} 없습니다. 목록 보기: kafka-lab controller list',
+  'There is no controller {0}. See: {1}': '컨트롤러 {0}{이/가} 없습니다. 목록 보기: {1}',
   'Controller {0} follows the quorum. To let it vote: {1}, then {2}':
     '컨트롤러 {0}{이/가} 옵저버로 쿼럼을 따릅니다. 투표 노드로 만들려면 차례로 실행하세요: {1}, {2}',
   'Write a name.': '이름을 입력하세요.',
@@ -44,16 +42,14 @@ export const changeSentences = {
   'a majority needs a controller that is paused': '과반수에 필요한 컨트롤러가 일시 정지되어',
 
   // Faults.
-  'write a delay with its unit, at most 1h: kafka-lab fault delay {0} 200ms':
-    '지연 시간을 단위와 함께 입력하세요(최대 1h): kafka-lab fault delay {0} 200ms',
+  'write a delay with its unit, at most 1h: {0}': '지연 시간을 단위와 함께 입력하세요(최대 1h): {0}',
   "a link to '{0}' cannot be slowed down. Write the id of a broker, or clients.":
     "'{0}' 쪽 연결은 지연시킬 수 없습니다. 브로커 ID나 clients를 입력하세요.",
   'node {0} is a controller: only links of brokers and clients can be slowed down':
     '노드 {0}{은/는} 컨트롤러입니다. 브로커와 클라이언트의 연결만 지연시킬 수 있습니다',
   'node {0} has no link to itself': '노드 {0}에는 자기 자신과의 연결이 없습니다',
   'no broker is the controller now': '지금은 컨트롤러를 맡은 브로커가 없습니다',
-  'broker {0} is the controller itself. Try: kafka-lab fault cut {0} zookeeper':
-    '브로커 {0} 자신이 컨트롤러입니다. 이렇게 해 보세요: kafka-lab fault cut {0} zookeeper',
+  'broker {0} is the controller itself. Try: {1}': '브로커 {0} 자신이 컨트롤러입니다. 이렇게 해 보세요: {1}',
   'links cannot be cut while the cluster migrates': '마이그레이션 중에는 연결을 끊을 수 없습니다',
   'this cluster has no ZooKeeper': '이 클러스터에는 ZooKeeper가 없습니다',
   'node {0} opens no connections to clients': '노드 {0}{은/는} 클라이언트에 먼저 연결하지 않습니다',
@@ -74,8 +70,8 @@ export const changeSentences = {
   // undo and redo.
   '1 command': '명령 1개',
   '{0} commands': '명령 {0}개',
-  'You can take back only {0}: kafka-lab {1} {2}': '{0}까지만 되돌릴 수 있습니다: kafka-lab {1} {2}',
-  'You can repeat only {0}: kafka-lab {1} {2}': '{0}까지만 다시 실행할 수 있습니다: kafka-lab {1} {2}',
+  'You can take back only {0}: {1}': '{0}까지만 되돌릴 수 있습니다: {1}',
+  'You can repeat only {0}: {1}': '{0}까지만 다시 실행할 수 있습니다: {1}',
 
   // serve and web.
   "Port {0} for metrics can't be opened: {1}. Choose another one":

@@ -78,8 +78,8 @@ export const checkSentences = {
   '--limit needs --until': '--limit에는 --until이 필요합니다',
   'There was nothing to wait for.': '기다릴 것이 없었습니다.',
   'The clock moved by {0}.': '클러스터 시간이 {0} 지났습니다.',
-  'The clock moved by {0}. These are the last events. See all: kafka-lab events':
-    '클러스터 시간이 {0} 지났습니다. 아래는 최근 이벤트입니다. 전체 보기: kafka-lab events',
+  'The clock moved by {0}. These are the last events. See all: {1}':
+    '클러스터 시간이 {0} 지났습니다. 아래는 최근 이벤트입니다. 전체 보기: {1}',
   'it changed to this state {0}': '마지막 변경({0})',
   'broker {0} leads it': '리더는 브로커 {0}',
   'only {0} may lead it': '리더가 될 수 있는 브로커: {0}',

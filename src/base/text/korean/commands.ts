@@ -5,7 +5,7 @@ export const commandSentences = {
   ZooKeeper: 'ZooKeeper',
   'KRaft, {0}': 'KRaft, {0}',
   'brokers are controllers too': '브로커가 컨트롤러도 맡음',
-  'Look at it: docker compose ps': '살펴보기: docker compose ps',
+  'Look at it: {0}': '살펴보기: {0}',
 
   // undo and redo.
   'Took back: {0} (it ran {1}, cluster time)': '명령을 되돌렸습니다(실행 시점: 클러스터 시간으로 {1}): {0}',
@@ -34,8 +34,8 @@ export const commandSentences = {
     '마이그레이션이 끝났습니다. ZooKeeper로 롤백할 수 없습니다',
   'Nothing to roll back: the migration has not started': '롤백할 것이 없습니다. 마이그레이션을 시작하지 않았습니다',
   'No KRaft controller is running. Start one: {0}': '실행 중인 KRaft 컨트롤러가 없습니다. 시작하세요: {0}',
-  'Kafka {0} ({1}) has no migration. To try one, run this in an empty folder: kafka-lab init --profile {2}':
-    'Kafka {0}({1})에는 마이그레이션이 없습니다. 해 보려면 빈 폴더에서 실행하세요: kafka-lab init --profile {2}',
+  'Kafka {0} ({1}) has no migration. To try one, run this in an empty folder: {2}':
+    'Kafka {0}({1})에는 마이그레이션이 없습니다. 해 보려면 빈 폴더에서 실행하세요: {2}',
   'This step restarts nodes one by one, so all nodes must be running. Ids of nodes that are not running: {0}':
     '이 단계에서는 노드를 차례로 재시작하므로 모든 노드가 실행 중이어야 합니다. 실행 중이 아닌 노드: {0}',
 
@@ -59,6 +59,6 @@ export const commandSentences = {
   'See what it waits for: {0}': '무엇을 기다리는지 보기: {0}',
   'the clock is live, so this script waits as long as on Kafka. To run it without waits, see {0}':
     '시계가 live라서 이 스크립트는 Kafka에서와 같은 시간을 기다립니다. 기다리지 않고 실행하는 방법: {0}',
-  'kafka-lab: the cluster in {0} stays live, so sleep takes real time. To change that: kafka-lab clock manual':
-    'kafka-lab: {0}의 클러스터는 계속 live 시계를 쓰므로 sleep에 실제 시간이 걸립니다. 바꾸려면: kafka-lab clock manual',
+  'kafka-lab: the cluster in {0} stays live, so sleep takes real time. To change that: {1}':
+    'kafka-lab: {0}의 클러스터는 계속 live 시계를 쓰므로 sleep에 실제 시간이 걸립니다. 바꾸려면: {1}',
 } as const;

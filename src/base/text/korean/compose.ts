@@ -52,8 +52,8 @@ export const composeSentences = {
   'it reaches no broker through {0}': '{0} 주소로 접속할 수 있는 브로커가 없습니다',
   '{0} has exited: {1}': '{0}{이/가} 종료되었습니다: {1}',
   'Containers: {0}': '컨테이너: {0}',
-  'Look at it: kafka-lab status    Use docker exec and docker compose in: kafka-lab shell':
-    '상태 보기: kafka-lab status    docker exec와 docker compose 사용: kafka-lab shell',
+  'Look at it: {0}    Use docker exec and docker compose in: {1}':
+    '상태 보기: {0}    docker exec와 docker compose 사용: {1}',
   'Outside of kafka-lab shell, docker is still the real Docker.':
     'kafka-lab shell 밖에서는 docker가 여전히 실제 Docker를 실행합니다.',
   'Docker Compose refuses the file: it knows no key {0} here':
@@ -83,6 +83,6 @@ export const composeSentences = {
   '{0}. For a similar cluster without the file: {1}': '{0}. 파일 없이 비슷한 클러스터 만들기: {1}',
   'The stored compose file is damaged ({0}). Read it again: {1}':
     '저장된 compose 파일이 손상되었습니다({0}). 다시 읽기: {1}',
-  'Kafka holds JMX_PORT, so the tools fail in its container. Use: docker exec -e JMX_PORT= {0} ...':
-    'Kafka가 JMX_PORT를 사용 중이어서 같은 컨테이너의 도구가 실패합니다. 이렇게 실행하세요: docker exec -e JMX_PORT= {0} ...',
+  'Kafka holds JMX_PORT, so the tools fail in its container. Use: {0}':
+    'Kafka가 JMX_PORT를 사용 중이어서 같은 컨테이너의 도구가 실패합니다. 이렇게 실행하세요: {0}',
 } as const;

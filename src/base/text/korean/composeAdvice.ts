@@ -2,8 +2,8 @@
 export const composeAdviceSentences = {
   'Create the cluster': '클러스터 만들기',
   'No container runs broker {0} any more': '{0}번 브로커를 실행하는 컨테이너가 이제 없습니다',
-  'There is no broker {0}. Start it in kafka-lab shell: docker compose up -d':
-    '{0}번 브로커가 없습니다. kafka-lab shell에서 시작하세요: docker compose up -d',
+  'There is no broker {0}. Start it in kafka-lab shell: {1}':
+    '{0}번 브로커가 없습니다. kafka-lab shell에서 시작하세요: {1}',
   'Broker {0} is in the container {1}. Published ports: {2}':
     '{0}번 브로커는 {1} 컨테이너에 있습니다. 공개된 포트: {2}',
 
@@ -22,8 +22,7 @@ export const composeAdviceSentences = {
   'line {0}, service {1}: add {2} with the value {3}': '{0}번째 줄, {1} 서비스: {2} 변수를 추가하세요. 값: {3}',
   'line {0}, service {1}: add to {2}: {3}': '{0}번째 줄, {1} 서비스: {2}에 추가하세요: {3}',
   'in the server.properties that {0} mounts, set {1}': '{0} 서비스가 마운트한 server.properties에 설정하세요: {1}',
-  'Then apply the file in kafka-lab shell: docker compose up -d':
-    '그다음 kafka-lab shell에서 적용하세요: docker compose up -d',
+  'Then apply the file in kafka-lab shell: {0}': '그다음 kafka-lab shell에서 적용하세요: {0}',
   '{0} cannot use {1}: {2}': '{0}{은/는} {1} 주소를 쓸 수 없습니다: {2}',
   '{0}. Use {1}': '{0}. 동작하는 주소: {1}',
   'no broker listens at this port': '이 포트에서 수신 대기하는 브로커가 없습니다',
@@ -53,7 +52,7 @@ export const composeAdviceSentences = {
   'Unknown: {0}': '알 수 없음: {0}',
   '{0} has no mistake that kafka-lab knows.': '{0}에는 kafka-lab이 아는 실수가 없습니다.',
   'Warning: {0} {1}': '경고: {0} {1}',
-  'To keep the records, see: kafka-lab explain': '레코드를 보존하는 방법: kafka-lab explain',
+  'To keep the records, see: {0}': '레코드를 보존하는 방법: {0}',
   'The fix below deletes all topics: {0}.': '아래 방법으로 고치면 모든 토픽이 삭제됩니다: {0}.',
   'The fix below can lose records.': '아래 방법으로 고치면 레코드가 유실될 수 있습니다.',
   'In a dry run, the fix below loses {0}.': '아래 방법을 모의 실행해 보니 {0}{이/가} 유실되었습니다.',

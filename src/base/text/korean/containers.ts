@@ -3,14 +3,14 @@ export const containerSentences = {
   'There is no container {0}': '{0} 컨테이너가 없습니다',
   'The container {0} is not running': '{0} 컨테이너가 실행 중이 아닙니다',
   'The container {0} is not paused': '{0} 컨테이너는 일시 정지 상태가 아닙니다',
-  'The container {0} is paused: docker unpause {0}': '{0} 컨테이너가 일시 정지되어 있습니다: docker unpause {0}',
+  'The container {0} is paused: {1}': '{0} 컨테이너가 일시 정지되어 있습니다: {1}',
   'The container {0} cannot start: port {1} is already allocated to {2}':
     '{0} 컨테이너를 시작할 수 없습니다. {1} 포트를 이미 {2} 컨테이너가 사용 중입니다',
-  'The nodes of this cluster come from a compose file. Edit the file, then run: docker compose up':
-    '이 클러스터의 노드는 compose 파일로 정의됩니다. 파일을 수정한 뒤 실행하세요: docker compose up',
+  'The nodes of this cluster come from a compose file. Edit the file, then run: {0}':
+    '이 클러스터의 노드는 compose 파일로 정의됩니다. 파일을 수정한 뒤 실행하세요: {0}',
 
   // Why Kafka exits in a container.
-  'it has no container: docker compose up': '컨테이너가 없습니다: docker compose up',
+  'it has no container: {0}': '컨테이너가 없습니다: {0}',
   'ZooKeeper is not running': 'ZooKeeper가 실행 중이 아닙니다',
   '{0}={1} leads to no ZooKeeper from its container': '이 컨테이너에서는 {0}={1} 주소로 ZooKeeper에 연결할 수 없습니다',
   '{0}={1} leads to no controller from its container': '이 컨테이너에서는 {0}={1} 주소로 컨트롤러에 연결할 수 없습니다',

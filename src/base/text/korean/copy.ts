@@ -40,10 +40,9 @@ export const copySentences = {
     '--command-config는 실행 중인 클러스터에만 쓸 수 있습니다: --like HOST:PORT',
   '{0}: topic {1} has {2} partitions, but the text has no line for partition {3}':
     '{0}: 토픽 {1}의 파티션은 {2}개인데 파티션 {3}의 줄이 없습니다',
-  'Save all lines of: kafka-topics --describe --topic {0}':
-    '이 명령의 출력을 빠짐없이 저장하세요: kafka-topics --describe --topic {0}',
-  'An import needs the topics with their partitions. Add a file with the output of: kafka-topics --describe':
-    '클러스터를 가져오려면 토픽과 파티션 정보가 필요합니다. kafka-topics --describe의 출력을 저장한 파일을 추가하세요',
+  'Save all lines of: {0}': '이 명령의 출력을 빠짐없이 저장하세요: {0}',
+  'An import needs the topics with their partitions. Add a file with the output of: {0}':
+    '클러스터를 가져오려면 토픽과 파티션 정보가 필요합니다. {0}의 출력을 저장한 파일을 추가하세요',
   '{0}: a port is a number from 1 to 65535': '{0}: 포트는 1~65535여야 합니다',
   '{0}, line {1}': '{0} {1}번째 줄',
   '{0} cannot be read: {1}. Expected {2}': '{0}{을/를} 해석할 수 없습니다: {1}. 필요한 내용: {2}',
@@ -87,8 +86,8 @@ export const copySentences = {
   'Check the user and the password in sasl.jaas.config': 'sasl.jaas.config의 사용자 이름과 비밀번호를 확인하세요',
   'Check security.protocol in the file of --command-config': '--command-config 파일의 security.protocol을 확인하세요',
   'Check sasl.mechanism and security.protocol': 'sasl.mechanism과 security.protocol을 확인하세요',
-  "Save the output of Kafka's own tools and import that: kafka-lab init --like topics.txt":
-    'Kafka 도구의 출력을 파일로 저장한 뒤 그 파일을 가져오세요: kafka-lab init --like topics.txt',
+  "Save the output of Kafka's own tools and import that: {0}":
+    'Kafka 도구의 출력을 파일로 저장한 뒤 그 파일을 가져오세요: {0}',
   '{0} uses a config provider. Write the value itself into a copy of {1}':
     '{0}에 config provider가 쓰였습니다. {1}{을/를} 복사한 파일에 값을 직접 적으세요',
   'security.protocol must be one of {0}': 'security.protocol은 {0} 중 하나여야 합니다',

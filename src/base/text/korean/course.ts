@@ -7,13 +7,11 @@ export const courseSentences = {
   '* The core path for one evening ({0} minutes): {1}': '* 하루 저녁에 끝내는 핵심 과정({0}분): {1}',
   'You have finished the core path.': '핵심 과정을 모두 마쳤습니다.',
   'Core path: {0} of {1} labs done. Go on: {2}': '핵심 과정: 실습 {1}개 중 {0}개 완료. 이어서 하기: {2}',
-  'Practise its commands from memory: kafka-lab practice': '배운 명령을 보지 않고 입력해 보세요: kafka-lab practice',
-  'More labs: kafka-lab lab list    Leave the lab: kafka-lab lab quit':
-    '다른 실습: kafka-lab lab list    실습 나가기: kafka-lab lab quit',
-  'Exercise {0} of {1} is waiting. Go on: kafka-lab practice':
-    '연습 문제 {1}개 중 {0}번을 풀 차례입니다. 이어서 하기: kafka-lab practice',
+  'Practise its commands from memory: {0}': '배운 명령을 보지 않고 입력해 보세요: {0}',
+  'More labs: {0}    Leave the lab: {1}': '다른 실습: {0}    실습 나가기: {1}',
+  'Exercise {0} of {1} is waiting. Go on: {2}': '연습 문제 {1}개 중 {0}번을 풀 차례입니다. 이어서 하기: {2}',
   'Other tracks': '다른 트랙',
-  'All titles: kafka-lab lab list --all': '전체 제목: kafka-lab lab list --all',
+  'All titles: {0}': '전체 제목: {0}',
   'Begin with: {0}': '시작하기: {0}',
   'KAFKA_LAB_LABS is {0}, but this is not a folder with labs of your own':
     'KAFKA_LAB_LABS({0})에서 직접 만든 실습을 찾지 못했습니다',
@@ -33,9 +31,7 @@ export const courseSentences = {
 
   // The review.
   'ask the questions that you missed again, after growing intervals': '틀린 질문을 간격을 늘려 가며 다시 풉니다',
-  'Missed questions to review: {0}    Review them: kafka-lab lab review':
-    '복습할 질문: {0}개    복습하기: kafka-lab lab review',
-  'Answer: kafka-lab lab review {0}': '답하기: kafka-lab lab review {0}',
+  'Missed questions to review: {0}    Review them: {1}': '복습할 질문: {0}개    복습하기: {1}',
   'You know this question now. It will not come again.': '이제 아는 질문이므로 복습 목록에서 뺍니다.',
   'This question comes again in {0}.': '이 질문은 {0} 뒤에 다시 나옵니다.',
   'No question is due now. The next one is due in {0}.': '지금은 복습할 질문이 없습니다. 다음 복습은 {0} 뒤입니다.',

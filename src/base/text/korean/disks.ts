@@ -11,8 +11,8 @@ export const diskSentences = {
   'No simulated disk has {0}. The directories are {1}':
     '시뮬레이션된 디스크에 없는 경로입니다: {0}. 현재 디렉터리 목록: {1}',
   'Skipped, because no simulated disk has it: {0}': '시뮬레이션된 디스크에 없어서 건너뛴 경로: {0}',
-  'Only a whole simulated directory can be removed, not {0}. Remove all of it: kafka-lab fault lose-disk {1}':
-    '시뮬레이션된 디렉터리는 통째로만 지울 수 있습니다. {0}만 지울 수는 없습니다. 전부 지우려면: kafka-lab fault lose-disk {1}',
+  'Only a whole simulated directory can be removed, not {0}. Remove all of it: {1}':
+    '시뮬레이션된 디렉터리는 통째로만 지울 수 있습니다. {0}만 지울 수는 없습니다. 전부 지우려면: {1}',
   'ZooKeeper is running, and uses {0}. First run: kafka-server-stop; zookeeper-server-stop':
     'ZooKeeper가 실행 중이며 {0} 디렉터리를 사용합니다. 먼저 실행하세요: kafka-server-stop; zookeeper-server-stop',
   '{0} is running, and uses {1}. First run: {2}':

@@ -4,8 +4,8 @@ export const dockerSentences = {
   'kafka-lab does not simulate {0}. Its docker has: {1}':
     'kafka-lab은 {0}을(를) 시뮬레이션하지 않습니다. 쓸 수 있는 docker 명령: {1}',
   'This docker is simulated by kafka-lab. It has: {0}': 'kafka-lab이 시뮬레이션하는 docker입니다. 쓸 수 있는 명령: {0}',
-  'docker and sudo exist only for a cluster from: kafka-lab init --compose FILE':
-    'docker와 sudo는 이렇게 만든 클러스터에서만 쓸 수 있습니다: kafka-lab init --compose FILE',
+  'docker and sudo exist only for a cluster from: {0}':
+    'docker와 sudo는 이렇게 만든 클러스터에서만 쓸 수 있습니다: {0}',
   'Here sudo runs only docker, because another program could start the real Docker':
     '다른 프로그램은 실제 Docker를 실행할 수 있어서, 여기서는 sudo로 docker만 실행합니다',
   'kafka-lab simulates docker inspect only for containers, with -f and {0}':
@@ -18,8 +18,8 @@ export const dockerSentences = {
   '{0}. Real programs can connect to: kafka-lab serve': '{0}. 실제 프로그램을 연결하려면: kafka-lab serve',
   '{0} runs only a tool or a shell in the foreground. Add other containers to {1}, then: docker compose up -d':
     '{0} 명령은 도구나 셸만 포그라운드로 실행합니다. 다른 컨테이너는 {1}에 추가한 뒤 실행하세요: docker compose up -d',
-  'The simulated data in {0} are back, even if you have removed the real folder. To delete them: kafka-lab reset':
-    '실제 폴더를 삭제했더라도 {0}의 시뮬레이션 데이터는 그대로 남아 있습니다. 삭제하려면: kafka-lab reset',
+  'The simulated data in {0} are back, even if you have removed the real folder. To delete them: {1}':
+    '실제 폴더를 삭제했더라도 {0}의 시뮬레이션 데이터는 그대로 남아 있습니다. 삭제하려면: {1}',
   '--scale needs SERVICE=NUMBER, not {0}': '--scale의 값은 SERVICE=NUMBER 형식이어야 합니다: {0}',
   'kafka-lab: {0} is no regular expression, so it matches nothing':
     'kafka-lab: {0}은(는) 올바른 정규식이 아니어서 일치하는 이름이 없습니다',

@@ -48,8 +48,7 @@ export const drillSentences = {
   'the applications, with their logs': '애플리케이션 목록과 로그',
   'have a disk repaired': '디스크 수리 요청',
   'name the cause and its place': '원인과 그 위치 진단',
-  'To change a setting: kafka-lab broker start ID --broker-config NAME=VALUE':
-    '설정 바꾸기: kafka-lab broker start ID --broker-config NAME=VALUE',
+  'To change a setting: {0}': '설정 바꾸기: {0}',
   'the possible causes': '가능한 원인 목록',
   'name the cause, and the node, topic or group': '원인과 그 위치(노드, 토픽, 그룹) 진단',
   'get the score and the debriefing': '점수와 해설 보기',
@@ -70,13 +69,12 @@ export const drillSentences = {
     '통과하려면 원인을 진단하고 제거해 모든 애플리케이션을 정상화하세요. {0}',
   'Do not make the cluster less safe. No record may be lost or processed twice.':
     '레플리카와 설정의 안전성을 낮추거나 레코드를 유실·누락·중복시키면 안 됩니다.',
-  'a hint. Also: kafka-lab explain WORD': '힌트. 용어는 kafka-lab explain WORD',
+  'a hint. Also: {0}': '힌트. 용어는 {0}',
   'An exam has no hints. Go on with: {0}': '시험에는 힌트가 없습니다. 계속하기: {0}',
   'You have already repaired this fault. The hint helps you to name its cause.':
     '이 장애는 이미 복구했습니다. 힌트를 보고 원인을 진단해 보세요.',
   'Still stuck? {0}': '아직 막혀 있으면: {0}',
-  'That was the last hint. After the repair: kafka-lab drill finish':
-    '마지막 힌트입니다. 복구를 마쳤으면: kafka-lab drill finish',
+  'That was the last hint. After the repair: {0}': '마지막 힌트입니다. 복구를 마쳤으면: {0}',
   '{0} (fault {1} of 2)': '{0} (장애 {1}/2)',
   'Hint {0} of {1}: {2}': '힌트 {0}/{1}: {2}',
   'where to look': '살펴볼 곳',
@@ -99,7 +97,7 @@ export const drillSentences = {
   'the repair is not complete': '복구 미완료',
   'your changes harmed the applications': '애플리케이션에 피해를 줌',
   'records were lost': '레코드 유실',
-  'The lab that teaches this: kafka-lab lab start {0}': '관련 실습: kafka-lab lab start {0}',
+  'The lab that teaches this: {0}': '관련 실습: {0}',
   'Try again: {0}': '다시 도전하기: {0}',
   '{0} starts new segments so often that a broker can run out of open files.':
     '{0} 때문에 세그먼트가 너무 자주 생겨 브로커의 파일 디스크립터가 고갈될 수 있습니다.',
@@ -107,10 +105,8 @@ export const drillSentences = {
   // During a drill.
   '{0} is not open during a drill. See what is open: {1}':
     '훈련 중에는 {0} 명령을 쓸 수 없습니다. 쓸 수 있는 명령 보기: {1}',
-  'Write a duration of at most 30 days, such as: kafka-lab clock advance 2m':
-    '30일 이하의 시간을 쓰세요. 예: kafka-lab clock advance 2m',
-  'its process exits with an error. See: kafka-lab log {1}':
-    '프로세스가 오류를 내고 종료됩니다. 로그 보기: kafka-lab log {1}',
+  'Write a duration of at most 30 days, such as: {0}': '30일 이하의 시간을 쓰세요. 예: {0}',
+  'its process exits with an error. See: {1}': '프로세스가 오류를 내고 종료됩니다. 로그 보기: {1}',
   '{0} still has a process': '{0}의 프로세스가 아직 있습니다',
   '{0} does not react to SIGTERM': '{0}{이/가} SIGTERM에 반응하지 않습니다',
   'The settings of the node must match its disk': '노드의 설정이 디스크의 내용과 일치해야 합니다',
@@ -118,21 +114,17 @@ export const drillSentences = {
     '훈련이 진행 중입니다. 훈련이 끝날 때까지 이 화면은 볼 수 없습니다.',
   'Type all lines, then press Ctrl-D.': '모든 줄을 입력한 뒤 Ctrl-D를 누르세요.',
   'Another command of this drill is still running': '이 훈련의 다른 명령이 아직 실행 중입니다',
-  'No drill is running. Start one: kafka-lab drill start': '진행 중인 훈련이 없습니다. 시작하기: kafka-lab drill start',
-  'A drill is running. End it first: kafka-lab drill finish, or kafka-lab drill quit':
-    '진행 중인 훈련이 있습니다. 먼저 끝내세요: kafka-lab drill finish 또는 kafka-lab drill quit',
-  'There is no drill {0}. See the drills: kafka-lab drill list':
-    '{0} 훈련은 없습니다. 훈련 목록 보기: kafka-lab drill list',
+  'No drill is running. Start one: {0}': '진행 중인 훈련이 없습니다. 시작하기: {0}',
+  'A drill is running. End it first: {0}, or {1}': '진행 중인 훈련이 있습니다. 먼저 끝내세요: {0} 또는 {1}',
+  'There is no drill {0}. See the drills: {1}': '{0} 훈련은 없습니다. 훈련 목록 보기: {1}',
   '{0} has no drill for level {1}': '{0} 폴더에 레벨 {1} 훈련이 없습니다',
   'This drill has no second fault. Choose level 1 or 2': '이 훈련에는 두 번째 장애가 없습니다. 레벨 1이나 2를 고르세요',
-  '{0} is damaged. End the drill: kafka-lab drill quit':
-    '{0} 파일이 손상되었습니다. 훈련을 끝내세요: kafka-lab drill quit',
+  '{0} is damaged. End the drill: {1}': '{0} 파일이 손상되었습니다. 훈련을 끝내세요: {1}',
   'You have left the drill. Commands use your own cluster again.':
     '훈련에서 나왔습니다. 이제 명령은 내 클러스터에서 실행됩니다.',
-  'Write disk ID, or link ID PEER, such as: kafka-lab drill repair link 1 2':
-    'disk ID 또는 link ID PEER 형식으로 쓰세요. 예: kafka-lab drill repair link 1 2',
-  'Write start or stop, and the name of an application. See them: kafka-lab drill apps':
-    'start 또는 stop과 애플리케이션 이름을 쓰세요. 목록 보기: kafka-lab drill apps',
+  'Write disk ID, or link ID PEER, such as: {0}': 'disk ID 또는 link ID PEER 형식으로 쓰세요. 예: {0}',
+  'Write start or stop, and the name of an application. See them: {0}':
+    'start 또는 stop과 애플리케이션 이름을 쓰세요. 목록 보기: {0}',
   'A disk of broker {0} has failed. Stop the broker, then ask again':
     '{0}번 브로커의 디스크가 고장 났습니다. 브로커를 종료한 뒤 다시 요청하세요',
   'The technician found nothing wrong there.': '담당자가 점검했지만 이상이 없었습니다.',
@@ -152,29 +144,25 @@ export const drillSentences = {
   'These consumers assign their partitions themselves, so their groups have no members.':
     '이 컨슈머들은 파티션을 직접 할당(assign)하므로 그룹에 멤버가 없습니다.',
   'The log of {0}:': '{0} 로그:',
-  'The settings and more of the log: kafka-lab drill apps NAME': '설정과 더 긴 로그 보기: kafka-lab drill apps NAME',
+  'The settings and more of the log: {0}': '설정과 더 긴 로그 보기: {0}',
   Cause: '원인',
   Meaning: '의미',
-  'Name the cause, and the node, topic or group that has it: kafka-lab drill diagnose CAUSE:WHERE':
-    '원인과 그 위치(노드, 토픽, 그룹)를 진단하세요: kafka-lab drill diagnose CAUSE:WHERE',
+  'Name the cause, and the node, topic or group that has it: {0}': '원인과 그 위치(노드, 토픽, 그룹)를 진단하세요: {0}',
   'There is no cause {0}. Did you mean {1}?': '{0} 원인은 없습니다. {1} 원인을 쓰려고 했나요?',
   '**Prevention:** {0}': '**예방:** {0}',
-  'There is no cause {0}. See the causes: kafka-lab drill causes':
-    '원인 목록에 {0} 항목이 없습니다. 목록 보기: kafka-lab drill causes',
+  'There is no cause {0}. See the causes: {1}': '원인 목록에 {0} 항목이 없습니다. 목록 보기: {1}',
   'The place is missing. Add the node, topic or group: {0}:WHERE':
     '위치가 빠졌습니다. 노드, 토픽 또는 그룹을 덧붙이세요: {0}:WHERE',
-  'Noted. You can change the diagnosis until: kafka-lab drill finish':
-    '기록했습니다. 훈련을 끝내기 전까지는 진단을 바꿀 수 있습니다. 끝내기: kafka-lab drill finish',
-  'Name the cause first: kafka-lab drill diagnose CAUSE:WHERE. To end without it, add --give-up':
-    '먼저 원인을 진단하세요: kafka-lab drill diagnose CAUSE:WHERE. 진단 없이 끝내려면 --give-up을 붙이세요',
+  'Name the cause first: {0}. To end without it, add --give-up':
+    '먼저 원인을 진단하세요: {0}. 진단 없이 끝내려면 --give-up을 붙이세요',
   'This drill belongs to an exam. Go on with: {0}': '이 훈련은 시험의 일부입니다. 계속하기: {0}',
 
   // The list.
   Drill: '훈련',
   Alert: '알람',
   'Level {0}': '레벨 {0}',
-  'The table shows your best scores. Start a random drill: kafka-lab drill start':
-    '표의 숫자는 최고 점수입니다. 무작위 훈련 시작하기: kafka-lab drill start',
+  'The table shows your best scores. Start a random drill: {0}':
+    '표의 숫자는 최고 점수입니다. 무작위 훈련 시작하기: {0}',
 
   // The debriefing.
   'Drill {0}, seed {1}, level {2}: {3} of 100 points, {4}': '훈련 {0}, 시드 {1}, 레벨 {2}: 100점 만점에 {3}점, {4}',
@@ -199,9 +187,8 @@ export const drillSentences = {
   'The drill is not passed, because of this harm:': '다음 피해 때문에 통과하지 못했습니다:',
   '**Cause:** {0} (`{1}`)': '**원인:** {0} (`{1}`)',
   '**Best repair:** {0}': '**최선의 복구:** {0}',
-  'The clues, and what your commands did: kafka-lab drill finish --full':
-    '단서와 입력한 명령의 결과 보기: kafka-lab drill finish --full',
-  'Back to your own cluster: kafka-lab drill quit': '내 클러스터로 돌아가기: kafka-lab drill quit',
+  'The clues, and what your commands did: {0}': '단서와 입력한 명령의 결과 보기: {0}',
+  'Back to your own cluster: {0}': '내 클러스터로 돌아가기: {0}',
   'What happened in the cluster': '무슨 일이 있었나',
   'Where it was visible': '단서는 어디에 있었나',
   'The shortest safe repair': '가장 짧고 안전한 복구 방법',
@@ -232,9 +219,9 @@ export const drillSentences = {
   '{0} and {1} more like it': '{0} 외 {1}개',
   'Commands that changed nothing: {0}': '아무것도 바꾸지 않은 명령: {0}개',
   '... and {0} more events': '... 외 이벤트 {0}개',
-  'The lab "{0}" teaches this: kafka-lab lab start {1}': '관련 실습 "{0}": kafka-lab lab start {1}',
-  'All commands are open again, such as kafka-lab events. Back to your own cluster: kafka-lab drill quit':
-    '이제 kafka-lab events 등 모든 명령을 쓸 수 있습니다. 내 클러스터로 돌아가기: kafka-lab drill quit',
+  'The lab "{0}" teaches this: {1}': '관련 실습 "{0}": {1}',
+  'All commands are open again, such as kafka-lab events. Back to your own cluster: {0}':
+    '이제 kafka-lab events 등 모든 명령을 쓸 수 있습니다. 내 클러스터로 돌아가기: {0}',
 
   // What a repair leaves behind.
   'changed without need: {0}': '불필요하게 변경함: {0}',
@@ -375,9 +362,7 @@ export const drillSentences = {
   '{0} ({1} hints)': '{0} (힌트 {1}개)',
   'Drills with the same alert have different causes. * marks a score with hints.':
     '알람이 같아도 원인은 서로 다릅니다. *는 힌트를 보고 받은 점수입니다.',
-  'L1 to L3 are the levels. Choose both: kafka-lab drill start 5 --level 2':
-    'L1~L3은 레벨입니다. 훈련과 레벨 고르기: kafka-lab drill start 5 --level 2',
+  'L1 to L3 are the levels. Choose both: {0}': 'L1~L3은 레벨입니다. 훈련과 레벨 고르기: {0}',
   'A drill is running. Show its alert: {0}': '훈련이 진행 중입니다. 알람 보기: {0}',
-  "Besides Kafka's tools, you have: kafka-lab broker list, kafka-lab log ID":
-    'Kafka 도구 외에 쓸 수 있는 명령: kafka-lab broker list, kafka-lab log ID',
+  "Besides Kafka's tools, you have: {0}, kafka-lab log ID": 'Kafka 도구 외에 쓸 수 있는 명령: {0}, kafka-lab log ID',
 } as const;

@@ -19,13 +19,12 @@ export const examSentences = {
   "a folder with your team's drills, to replay their hand-ins": '제출 파일을 재실행할 때 쓸, 팀의 훈련이 있는 폴더',
 
   // The file of an exam.
-  'There is no exam {0}. Name a file, or try: kafka-lab exam start example':
-    '{0} 시험이 없습니다. 파일을 지정하거나 예제를 실행해 보세요: kafka-lab exam start example',
+  'There is no exam {0}. Name a file, or try: {1}': '{0} 시험이 없습니다. 파일을 지정하거나 예제를 실행해 보세요: {1}',
   'a list of {0} to {1} entries': '항목이 {0}~{1}개인 목록',
   'task {0}': '{0}번 문항',
   'a task needs one of the fields drill, lab and question': '문항에는 drill, lab, question 필드 중 하나가 필요합니다',
   'step {1} of the lab {0} has no question with choices': '{0} 실습의 {1}단계에는 객관식 문제가 없습니다',
-  '{0} is not a lab. See the labs: kafka-lab lab list': '{0}{은/는} 실습이 아닙니다. 실습 목록: kafka-lab lab list',
+  '{0} is not a lab. See the labs: {1}': '{0}{은/는} 실습이 아닙니다. 실습 목록: {1}',
   'a translation needs as many choices as its original': '번역의 보기 수는 원문과 같아야 합니다',
   'two or more different texts. Put quotes around a text that contains a colon':
     '서로 다른 텍스트 두 개 이상(콜론이 든 텍스트는 따옴표로 감싸세요)',
@@ -50,10 +49,8 @@ export const examSentences = {
   'The reason': '해설',
 
   // Taking an exam.
-  'No exam was started in this folder. Start one: kafka-lab exam start FILE':
-    '이 폴더에서 시작한 시험이 없습니다. 시작하려면: kafka-lab exam start FILE',
-  '{0} is damaged. Begin again: kafka-lab exam start FILE --again':
-    '{0} 파일이 손상되었습니다. 다시 시작하세요: kafka-lab exam start FILE --again',
+  'No exam was started in this folder. Start one: {0}': '이 폴더에서 시작한 시험이 없습니다. 시작하려면: {0}',
+  '{0} is damaged. Begin again: {1}': '{0} 파일이 손상되었습니다. 다시 시작하세요: {1}',
   'An exam is not handed in yet. Go on with: {0}. To discard it, add --again':
     '아직 제출하지 않은 시험이 있습니다. 계속하려면 {0}을 실행하고, 버리려면 --again을 붙이세요',
   '{0}: task {1} of {2}': '{0}: {2}문항 중 {1}번',
@@ -62,29 +59,27 @@ export const examSentences = {
     '{0}번을 골랐습니다. 다음 명령을 실행하기 전까지 바꿀 수 있습니다: {1}',
   'Answer first: {0} NUMBER. To go on without an answer, add --skip':
     '먼저 답하세요: {0} 번호. 답하지 않고 넘어가려면 --skip을 붙이세요',
-  'Name the cause first: kafka-lab drill diagnose CAUSE:WHERE. To go on without it, add --skip':
-    '먼저 원인을 진단하세요: kafka-lab drill diagnose CAUSE:WHERE. 진단 없이 넘어가려면 --skip을 붙이세요',
+  'Name the cause first: {0}. To go on without it, add --skip':
+    '먼저 원인을 진단하세요: {0}. 진단 없이 넘어가려면 --skip을 붙이세요',
   'Noted. You can change the diagnosis until: {0}':
     '진단을 기록했습니다. 다음 명령을 실행하기 전까지 바꿀 수 있습니다: {0}',
   'end the drill, and go on with the exam': '훈련을 끝내고 다음 문항으로 넘어가기',
-  'That was the last task. Hand the exam in: kafka-lab exam hand-in --name NAME':
-    '모든 문항이 끝났습니다. 시험을 제출하세요: kafka-lab exam hand-in --name 이름',
+  'That was the last task. Hand the exam in: {0}': '모든 문항이 끝났습니다. 시험을 제출하세요: {0}',
   'Wrote {0}, with {1} of {2} tasks. Give it to your trainer.':
     '{2}문항 중 {1}문항을 {0} 파일에 저장했습니다. 강사에게 제출하세요.',
-  'No drill was finished in this folder. End one first: kafka-lab drill finish':
-    '이 폴더에서 끝낸 훈련이 없습니다. 먼저 훈련을 끝내세요: kafka-lab drill finish',
+  'No drill was finished in this folder. End one first: {0}':
+    '이 폴더에서 끝낸 훈련이 없습니다. 먼저 훈련을 끝내세요: {0}',
   'Wrote {0}, with the seed and your commands. Give it to your trainer.':
     '시드와 명령을 {0} 파일에 저장했습니다. 강사에게 제출하세요.',
   'It also contains what your commands used of these files: {0}. Settings have no passwords or comments.':
     '다음 파일에서 명령이 사용한 내용도 들어 있습니다: {0}. 설정의 비밀번호와 주석은 저장하지 않습니다.',
   'It also contains the input of your commands. Records are stored as you wrote them.':
     '명령에 입력한 내용도 들어 있습니다. 레코드는 입력한 그대로 저장됩니다.',
-  "{0} is closed during an exam's questions. Go on with: {1}. To end it: kafka-lab exam hand-in":
-    '시험 문제를 푸는 동안에는 {0} 명령을 쓸 수 없습니다. 계속하려면: {1}. 시험을 끝내려면: kafka-lab exam hand-in',
+  "{0} is closed during an exam's questions. Go on with: {1}. To end it: {2}":
+    '시험 문제를 푸는 동안에는 {0} 명령을 쓸 수 없습니다. 계속하려면: {1}. 시험을 끝내려면: {2}',
 
   // The start screen and the texts of a drill.
-  'broker config only shows settings. To change one: kafka-lab broker start ID --broker-config NAME=VALUE':
-    'broker config는 설정을 보여 주기만 합니다. 바꾸려면: kafka-lab broker start ID --broker-config NAME=VALUE',
+  'broker config only shows settings. To change one: {0}': 'broker config는 설정을 보여 주기만 합니다. 바꾸려면: {0}',
   'the original has no passage with the condition {0}': '원문에는 조건이 {0}인 구절이 없습니다',
 
   // The report.
@@ -117,6 +112,5 @@ export const examSentences = {
   Exam: '시험',
   'put all labs, practice, finished drills and the exam of this folder into one file':
     '이 폴더의 모든 실습, 연습 기록, 완료한 훈련, 시험을 파일 하나에 저장',
-  'Your finished exams are kept. This hands in all: kafka-lab lab hand-in --all':
-    '끝낸 시험은 그대로 보관됩니다. 모두 제출하기: kafka-lab lab hand-in --all',
+  'Your finished exams are kept. This hands in all: {0}': '끝낸 시험은 그대로 보관됩니다. 모두 제출하기: {0}',
 } as const;

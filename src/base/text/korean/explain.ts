@@ -59,8 +59,8 @@ export const explainSentences = {
   "if it is not set, the brokers' {0} applies": '설정하지 않으면 브로커의 {0} 적용',
   'it applies to topics that do not set {0}': '{0} 설정이 따로 없는 토픽에 적용',
   '{0} That does not happen here.': '{0} 이 시뮬레이션에서는 그렇게 동작하지 않습니다.',
-  '{0} That does not happen here. See the rest: kafka-lab status':
-    '{0} 이 시뮬레이션에서는 그렇게 동작하지 않습니다. 나머지 보기: kafka-lab status',
+  '{0} That does not happen here. See the rest: {1}':
+    '{0} 이 시뮬레이션에서는 그렇게 동작하지 않습니다. 나머지 보기: {1}',
   'It has no effect in this simulation. Kafka Lab only validates, stores and shows it.':
     '이 시뮬레이션의 동작에는 영향이 없습니다. 값의 검증, 저장, 조회만 지원합니다.',
   'Look at it:': '살펴보기:',
@@ -106,13 +106,12 @@ export const explainSentences = {
   'State {0}, {1}, lag {2}.': '상태 {0}, {1}, Lag {2}.',
 
   // The last command.
-  'No command has changed anything yet. Explain a word: kafka-lab explain isr':
-    '아직 상태를 바꾼 명령이 없습니다. 용어 설명 보기: kafka-lab explain isr',
+  'No command has changed anything yet. Explain a word: {0}': '아직 상태를 바꾼 명령이 없습니다. 용어 설명 보기: {0}',
   'The last command that changed something:': '상태를 바꾼 마지막 명령:',
   'What happened after it:': '그 뒤에 일어난 일:',
   'It changed no broker, leader or configuration.': '브로커, 리더, 설정은 바뀌지 않았습니다.',
   '{0} similar events, for example {1}': '비슷한 이벤트 {0}건, 예: {1}',
-  '... and {0} more: kafka-lab events': '... 그 밖에 {0}건: kafka-lab events',
+  '... and {0} more: {1}': '... 그 밖에 {0}건: {1}',
   'Explain the present state: {0}': '현재 상태의 이유 보기: {0}',
   'Take it back: {0}': '되돌리기: {0}',
 
@@ -190,8 +189,8 @@ export const explainSentences = {
   '{0} (offset {1})': '{0}(오프셋 {1})',
   'Broker {0} has no replicas. Kafka moves none to it by itself.':
     '{0}번 브로커에는 레플리카가 없습니다. Kafka는 레플리카를 자동으로 옮기지 않습니다.',
-  'It gets some only from new topics, new partitions or a reassignment: kafka-reassign-partitions --generate':
-    '토픽이나 파티션을 새로 만들거나 재할당해야 레플리카가 생깁니다: kafka-reassign-partitions --generate',
+  'It gets some only from new topics, new partitions or a reassignment: {0}':
+    '토픽이나 파티션을 새로 만들거나 재할당해야 레플리카가 생깁니다: {0}',
   'Its default message in Kafka 4.4: {0}': 'Kafka 4.4의 기본 메시지: {0}',
   'The exception in the line: {0}': '이 줄에 있는 예외: {0}',
   '{0} on {1}, which decides as the controller': '{0} ({1}의 값. 이 노드가 컨트롤러로서 결정합니다)',

@@ -21,8 +21,8 @@ export const fileErrorSentences = {
     'Windows에서는 CON, NUL 같은 이름, {0} 문자가 들어간 이름, 마침표나 공백으로 끝나는 이름을 쓸 수 없습니다',
   'No folder for a temporary cluster can be created in {0} ({1}). Set {2} to a writable folder':
     '{0}에 임시 클러스터용 폴더를 만들 수 없습니다({1}). {2}{을/를} 쓰기 가능한 폴더로 지정하세요',
-  '{0} was imported, and the snapshot {1} no longer exists. Import it again with: kafka-lab import FILE --force':
-    '{0}{은/는} 불러온 클러스터인데 스냅샷 {1}{이/가} 없어졌습니다. 다시 불러오기: kafka-lab import FILE --force',
+  '{0} was imported, and the snapshot {1} no longer exists. Import it again with: {2}':
+    '{0}{은/는} 불러온 클러스터인데 스냅샷 {1}{이/가} 없어졌습니다. 다시 불러오기: {2}',
   '{0} was created by an old kafka-lab that did not store its options. Replace it with: {1}':
     '{0}{은/는} 옵션을 저장하지 않는 예전 kafka-lab으로 만들었습니다. 새로 만들기: {1}',
 
@@ -67,13 +67,13 @@ export const fileErrorSentences = {
   '{0} may not be written: check the permissions of the file and of its folder':
     '{0}에 쓸 권한이 없습니다. 파일과 폴더의 권한을 확인하세요',
   '{0} cannot be written: {1}': '{0}에 쓸 수 없습니다: {1}',
-  '{0} is {1}, not the file of a cluster. Move it away, then run: kafka-lab init':
-    '{0}{은/는} 클러스터 파일이 아니라 {1}입니다. 다른 곳으로 옮긴 뒤 실행하세요: kafka-lab init',
+  '{0} is {1}, not the file of a cluster. Move it away, then run: {2}':
+    '{0}{은/는} 클러스터 파일이 아니라 {1}입니다. 다른 곳으로 옮긴 뒤 실행하세요: {2}',
   'its folder does not exist': '폴더가 없습니다',
   'a folder': '폴더',
   'a special file': '특수 파일',
-  '{0} is not a cluster of kafka-lab, or it is badly damaged. Move it away, then run: kafka-lab init':
-    '{0}{은/는} kafka-lab의 클러스터 파일이 아니거나 심하게 손상되었습니다. 다른 곳으로 옮긴 뒤 실행하세요: kafka-lab init',
+  '{0} is not a cluster of kafka-lab, or it is badly damaged. Move it away, then run: {1}':
+    '{0}{은/는} kafka-lab의 클러스터 파일이 아니거나 심하게 손상되었습니다. 다른 곳으로 옮긴 뒤 실행하세요: {1}',
   '{0} is a link to a cluster in another folder. Replace or remove the cluster there':
     '{0}{은/는} 다른 폴더의 클러스터를 가리키는 링크입니다. 그 폴더에서 교체하거나 삭제하세요',
   '{0} has the name of a SQLite journal, but other content. Move it away, then try again':

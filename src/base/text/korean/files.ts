@@ -3,18 +3,17 @@ export const fileSentences = {
   // destroy, reset and compact.
   '{0}. Remove it from there': '{0}. 그 폴더에서 삭제하세요',
   'This folder uses the cluster of a parent folder: {0}': '이 폴더는 상위 폴더의 클러스터를 사용합니다: {0}',
-  'A lab is active and needs its cluster. Leave the lab first: kafka-lab lab quit':
-    '진행 중인 실습이 클러스터를 사용하고 있습니다. 먼저 실습에서 나가세요: kafka-lab lab quit',
-  'There is a cluster already: {0}. It belongs to the active lab. To create your own, first run: kafka-lab lab quit':
-    '클러스터가 이미 있습니다: {0}. 진행 중인 실습의 클러스터입니다. 직접 만들려면 먼저 실습에서 나가세요: kafka-lab lab quit',
+  'A lab is active and needs its cluster. Leave the lab first: {0}':
+    '진행 중인 실습이 클러스터를 사용하고 있습니다. 먼저 실습에서 나가세요: {0}',
+  'There is a cluster already: {0}. It belongs to the active lab. To create your own, first run: {1}':
+    '클러스터가 이미 있습니다: {0}. 진행 중인 실습의 클러스터입니다. 직접 만들려면 먼저 실습에서 나가세요: {1}',
   '{0} with its {1}': '{0} 및 {1}',
-  'This deletes {0} permanently. To confirm: kafka-lab destroy --yes':
-    '{0}{을/를} 영구히 삭제합니다. 계속하려면: kafka-lab destroy --yes',
+  'This deletes {0} permanently. To confirm: {1}': '{0}{을/를} 영구히 삭제합니다. 계속하려면: {1}',
   'Delete {0} permanently?': '{0}{을/를} 영구히 삭제할까요?',
   'Nothing was deleted.': '아무것도 삭제하지 않았습니다.',
   'Deleted {0}': '{0}{을/를} 삭제했습니다',
-  'This discards all changes to {0} since init or import. To confirm: kafka-lab reset --yes':
-    'init 또는 import 이후 {0}에 생긴 변경을 모두 버립니다. 계속하려면: kafka-lab reset --yes',
+  'This discards all changes to {0} since init or import. To confirm: {1}':
+    'init 또는 import 이후 {0}에 생긴 변경을 모두 버립니다. 계속하려면: {1}',
   'Reset {0} to its initial state?': '{0}{을/를} 처음 상태로 되돌릴까요?',
   'Nothing was changed.': '아무것도 바꾸지 않았습니다.',
   'The cluster is in its initial state again': '클러스터를 처음 상태로 되돌렸습니다',
@@ -22,8 +21,8 @@ export const fileSentences = {
 
   // snapshot, export and import.
   'There is a cluster already: {0}. Replace it with: {1}': '클러스터가 이미 있습니다: {0}. 교체하려면: {1}',
-  'There is no snapshot {0}. The cluster has no snapshots. Create one with: kafka-lab snapshot save {0}':
-    '스냅샷 {0}{이/가} 없습니다. 이 클러스터에는 저장된 스냅샷이 없습니다. 만들려면: kafka-lab snapshot save {0}',
+  'There is no snapshot {0}. The cluster has no snapshots. Create one with: {1}':
+    '스냅샷 {0}{이/가} 없습니다. 이 클러스터에는 저장된 스냅샷이 없습니다. 만들려면: {1}',
   'There is no snapshot {0}. Saved snapshots: {1}': '스냅샷 {0}{이/가} 없습니다. 저장된 스냅샷: {1}',
   'Snapshot {0} already exists. Replace it with: {1}': '스냅샷 {0}{이/가} 이미 있습니다. 교체하려면: {1}',
   '{0} exists and is not an exported cluster. Choose another file name':
@@ -50,11 +49,9 @@ export const fileSentences = {
     '클러스터를 변환하면서 비밀번호일 수 있는 값을 가렸습니다. 원래 값이 든 이전 파일은 스냅샷으로 보관했습니다: {0}',
   'The name {0} is reserved for kafka-lab reset. Choose another name':
     '{0}{은/는} kafka-lab reset이 사용하는 이름입니다. 다른 이름을 쓰세요',
-  'Saved snapshot {0}. To return to it: kafka-lab snapshot restore {0}':
-    '스냅샷 {0}{을/를} 저장했습니다. 복원하기: kafka-lab snapshot restore {0}',
+  'Saved snapshot {0}. To return to it: {1}': '스냅샷 {0}{을/를} 저장했습니다. 복원하기: {1}',
   'Restored snapshot {0}': '스냅샷 {0}{을/를} 복원했습니다',
-  'No snapshots yet. Save one with: kafka-lab snapshot save NAME':
-    '아직 스냅샷이 없습니다. 저장하기: kafka-lab snapshot save 이름',
+  'No snapshots yet. Save one with: {0}': '아직 스냅샷이 없습니다. 저장하기: {0}',
   damaged: '손상됨',
   Snapshot: '스냅샷',
   'Cluster time': '클러스터 시간',
@@ -77,8 +74,7 @@ export const fileSentences = {
   'Short words: {0}': '짧은 명령: {0} (힌트, 다음, 종료처럼 한글로 입력해도 됩니다)',
   drill: '훈련',
   'no cluster yet': '클러스터 없음',
-  'A drill has no steps. After the repair: kafka-lab drill finish':
-    '훈련에는 단계가 없습니다. 복구를 마쳤으면: kafka-lab drill finish',
+  'A drill has no steps. After the repair: {0}': '훈련에는 단계가 없습니다. 복구를 마쳤으면: {0}',
   'get a hint': '힌트 보기',
   'show the step again': '현재 단계 다시 보기',
   'check the step, and say what is missing': '단계를 확인하고 남은 일 보기',
@@ -129,8 +125,7 @@ export const fileSentences = {
   '{0} has other blocks than {1}: write them by hand, then: {2}':
     '{0}의 블록이 {1}{과/와} 다릅니다. 직접 고친 뒤 검사하세요: {2}',
   '{0} of {1} labs have problems. {2}': '실습 {1}개 중 {0}개에 문제가 있습니다. {2}',
-  'There is no file {0}. See the labs with: kafka-lab lab list':
-    '파일 {0}{이/가} 없습니다. 실습 목록 보기: kafka-lab lab list',
+  'There is no file {0}. See the labs with: {1}': '파일 {0}{이/가} 없습니다. 실습 목록 보기: {1}',
   '{0} cannot be read: {1}': '{0}{을/를} 읽을 수 없습니다: {1}',
   '{0} would run {1}. Read it, then agree with --yes':
     '{0}{은/는} {1}{을/를} 실행합니다. 파일을 읽어 보고 동의하면 --yes를 붙이세요',
@@ -148,8 +143,7 @@ export const fileSentences = {
   '{0} was handed in and cannot be read: it is damaged or incomplete. Ask for it again':
     '제출 파일 {0}{이/가} 손상되었거나 불완전해서 읽을 수 없습니다. 다시 제출받으세요',
   '{0} is not a hand-in': '{0}{은/는} 제출 파일이 아닙니다',
-  'There is no hand-in. A learner writes one with: kafka-lab lab hand-in':
-    '제출 파일이 없습니다. 학습자가 이 명령으로 만듭니다: kafka-lab lab hand-in',
+  'There is no hand-in. A learner writes one with: {0}': '제출 파일이 없습니다. 학습자가 이 명령으로 만듭니다: {0}',
   '{0}:{1}: {2}. See all with: {3}': '{0}:{1}: {2}. 모든 문제 보기: {3}',
   '{0} cannot be the name of a lab: use lowercase letters, digits and -':
     '{0}{은/는} 실습 이름으로 쓸 수 없습니다. 영문 소문자, 숫자, -만 쓰세요',
@@ -161,7 +155,7 @@ export const fileSentences = {
     '규칙 {1}개 중 {0}개를 위반했습니다. 파일이 손상되었거나 kafka-lab의 버그입니다. 다음 명령의 출력과 함께 제보해 주세요: {2}',
   broken: '위반',
   holds: '정상',
-  '{0} after an acknowledgement (kafka-lab ledger --problems)': '성공 응답을 받은 {0}(kafka-lab ledger --problems)',
+  '{0} after an acknowledgement ({1})': '성공 응답을 받은 {0}({1})',
   'The file is not damaged': '파일이 손상되지 않았습니다',
   'No batch of records changed after it was written, and no log has a gap':
     '모든 레코드 배치가 기록된 그대로이고, 로그에 빈 구간이 없습니다',

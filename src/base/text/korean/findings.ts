@@ -150,7 +150,7 @@ export const findingSentences = {
   '{0} is cut off from {1}': '{0}{과/와} {1} 사이의 연결이 끊김',
   'all others': '나머지 전체',
   '{0} has a full disk': '{0}의 디스크가 가득 참',
-  '{0} could not start: {2} (kafka-lab log {1})': '{0}{이/가} 시작에 실패함: {2}(kafka-lab log {1})',
+  '{0} could not start: {1} ({2})': '{0}{이/가} 시작에 실패함: {1}({2})',
   '{0} is cut off': '{0}의 연결이 끊김',
   'broker {0} has a wrong address: {1}': '브로커 {0}의 주소가 잘못됨: {1}',
   'the controller does not look at the reassignment again': '컨트롤러가 재할당을 다시 확인하지 않음',
@@ -240,10 +240,10 @@ export const findingSentences = {
     '지금은 원인이 보이지 않습니다. 앞서 일어난 다음 이벤트 때문일 수 있습니다:',
   '{0} in this cluster': '이 클러스터에서는 {0}',
   '{0} by default': '기본값 {0}',
-  'There is no cluster here. To explain an error of another cluster: kafka-lab explain --line "MESSAGE"':
-    '여기에는 클러스터가 없습니다. 다른 클러스터의 오류 설명 보기: kafka-lab explain --line "MESSAGE"',
+  'There is no cluster here. To explain an error of another cluster: {0}':
+    '여기에는 클러스터가 없습니다. 다른 클러스터의 오류 설명 보기: {0}',
   '... and {0} more of this kind': '... 같은 종류의 문제가 {0}개 더 있습니다',
-  'See: kafka-lab log {0} --level ERROR': '자세히 보기: kafka-lab log {0} --level ERROR',
+  'See: {0}': '자세히 보기: {0}',
   'A start of a node has failed. {0}': '노드가 시작에 실패했습니다. {0}',
   'A start of node {0} has failed. {1}': '노드 {0}{이/가} 시작에 실패했습니다. {1}',
   'The cluster lacks {0}.': '{0}{이/가} 클러스터에서 빠져 있습니다.',

@@ -26,8 +26,7 @@ export const helpSentences = {
   'create topics, and show their leaders: --describe': '토픽을 만들고 리더를 조회합니다: --describe',
   'change settings: --alter': '설정을 바꿉니다: --alter',
   'run a preferred or an unclean election': '선호 리더 선출이나 언클린 선출을 실행합니다',
-  'All commands: kafka-lab help --all    One command: kafka-lab help COMMAND':
-    '전체 명령: kafka-lab help --all    명령별 도움말: kafka-lab help 명령',
+  'All commands: {0}    One command: {1}': '전체 명령: {0}    명령별 도움말: {1}',
   'Learning:': '배우기:',
   'Set-up:': '준비와 정리:',
   'Going back:': '되돌리기:',
@@ -36,14 +35,12 @@ export const helpSentences = {
   'Example:': '예:',
   'Examples:': '예:',
   "Kafka's tools, which are commands of their own:": 'Kafka 도구(kafka-lab 없이 이름만으로 실행합니다):',
-  'If your shell does not find them: kafka-lab help env': '셸이 명령을 찾지 못하면: kafka-lab help env',
+  'If your shell does not find them: {0}': '셸이 명령을 찾지 못하면: {0}',
   'A first lesson:': '처음 해 보기:',
   'It stops one of three brokers. Which broker leads orders-0 then, and why?':
     '브로커 세 대 중 하나를 종료합니다. orders-0의 리더는 누가, 왜 맡게 될까요?',
-  'Watch a lesson: kafka-lab tour    Start a lab: kafka-lab lab start 1':
-    '둘러보기: kafka-lab tour    실습 시작: kafka-lab lab start 1',
-  'Help for a command: kafka-lab help COMMAND    Version: kafka-lab --version':
-    '명령별 도움말: kafka-lab help 명령    버전: kafka-lab --version',
+  'Watch a lesson: {0}    Start a lab: {1}': '둘러보기: {0}    실습 시작: {1}',
+  'Help for a command: {0}    Version: {1}': '명령별 도움말: {0}    버전: {1}',
 
   // lab, tour and shell.
   'take a lab or write one; without a subcommand: show your current step':
@@ -193,10 +190,9 @@ export const helpSentences = {
   'also show the hidden commands, the sample output and its explanation': '숨겨진 명령, 예시 출력과 그 설명도 표시',
   "{0} is one of Kafka's tools, and has its own help: {0} --help":
     '{0}{은/는} Kafka 도구이며 자체 도움말이 있습니다: {0} --help',
-  "unknown word '{0}'. Try kafka-lab help faq, or for a term of Kafka: kafka-lab explain":
-    "'{0}'에 관한 도움말이 없습니다. 자주 묻는 질문: kafka-lab help faq, Kafka 용어: kafka-lab explain",
-  'Common questions: kafka-lab help faq    Version: kafka-lab --version':
-    '자주 묻는 질문: kafka-lab help faq    버전: kafka-lab --version',
+  "unknown word '{0}'. Try kafka-lab help faq, or for a term of Kafka: {1}":
+    "'{0}'에 관한 도움말이 없습니다. 자주 묻는 질문: kafka-lab help faq, Kafka 용어: {1}",
+  'Common questions: {0}    Version: {1}': '자주 묻는 질문: {0}    버전: {1}',
   'The manual: {0}': '매뉴얼: {0}',
   'Watch a lesson: {0}    Take the course: {1}': '둘러보기: {0}    학습 과정: {1}',
 } as const;

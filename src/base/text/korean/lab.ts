@@ -31,7 +31,7 @@ export const labSentences = {
   'repeated warnings left out: {0}': '반복되는 경고 {0}개를 생략했습니다',
   'Step {0} is done.': '{0}단계를 마쳤습니다.',
   '"{0}" is done.': '"{0}" 실습을 마쳤습니다.',
-  'The next one: {0}    Leave the lab: kafka-lab lab quit': '다음 실습: {0}    실습 나가기: kafka-lab lab quit',
+  'The next one: {0}    Leave the lab: {1}': '다음 실습: {0}    실습 나가기: {1}',
   'The step is not done yet. {0}': '아직 맞지 않는 조건이 있습니다. {0}',
   'Take back that command and the changes after it:': '그 명령과 이후의 변경을 되돌리세요:',
   'Note: this lab does not use the topic "{0}". Did you mistype a name?':
@@ -88,18 +88,15 @@ export const labSentences = {
   done: '완료',
   'in progress': '진행 중',
   begun: '시작함',
-  'Your own cluster is back. Go on with the lab: kafka-lab lab start {0}':
-    '내 클러스터로 돌아왔습니다. 실습 이어서 하기: kafka-lab lab start {0}',
-  'You left the finished lab. Choose the next one: kafka-lab lab list':
-    '완료한 실습에서 나왔습니다. 다음 실습 고르기: kafka-lab lab list',
-  'You left the lab. To continue it: kafka-lab lab start {0}':
-    '실습에서 나왔습니다. 이어서 하기: kafka-lab lab start {0}',
+  'Your own cluster is back. Go on with the lab: {0}': '내 클러스터로 돌아왔습니다. 실습 이어서 하기: {0}',
+  'You left the finished lab. Choose the next one: {0}': '완료한 실습에서 나왔습니다. 다음 실습 고르기: {0}',
+  'You left the lab. To continue it: {0}': '실습에서 나왔습니다. 이어서 하기: {0}',
 
   // Errors.
-  'No lab is active here. List the labs: kafka-lab lab list    Start one: kafka-lab lab start 1':
-    '이 폴더에서 진행 중인 실습이 없습니다. 목록 보기: kafka-lab lab list, 시작하기: kafka-lab lab start 1',
+  'No lab is active here. List the labs: {0}    Start one: {1}':
+    '이 폴더에서 진행 중인 실습이 없습니다. 목록 보기: {0}, 시작하기: {1}',
   'No lab is active here': '이 폴더에서 진행 중인 실습이 없습니다',
-  'There is no lab {0}. See the labs: kafka-lab lab list': '실습 {0}{이/가} 없습니다. 목록 보기: kafka-lab lab list',
+  'There is no lab {0}. See the labs: {1}': '실습 {0}{이/가} 없습니다. 목록 보기: {1}',
   'This lab does not support {1}. Its profiles: {0}': '이 실습은 {1} 프로필을 지원하지 않습니다. 지원하는 프로필: {0}',
   'This lab has only one scenario. Start it without --seed':
     '이 실습은 시나리오가 하나뿐입니다. --seed 없이 시작하세요',
@@ -138,8 +135,7 @@ export const labSentences = {
   'You are in the lab "{0}".': '"{0}" 실습을 진행 중입니다.',
   'Step {0} is waiting: "{1}". Show it: {2}': '지금은 {0}단계 "{1}"입니다. 단계 보기: {2}',
   'Your name for the trainer:': '강사에게 보일 이름:',
-  'For all your work in one file: kafka-lab lab hand-in --all':
-    '모든 결과를 파일 하나로 제출하기: kafka-lab lab hand-in --all',
+  'For all your work in one file: {0}': '모든 결과를 파일 하나로 제출하기: {0}',
   'You have not started the lab {0} in this folder': '이 폴더에서는 실습 {0}{을/를} 시작한 적이 없습니다',
   'This command {0}: {1}. {2}': '이 명령은 {0}: {1}. {2}',
   '{0}:{1}: this command {2}: {3}. {4}': '{0}:{1}: 이 명령은 {2}: {3}. {4}',

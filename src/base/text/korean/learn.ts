@@ -1,15 +1,14 @@
 /** The sentences of `kafka-lab learn`, and of the way between labs, rounds, drills and exams. */
 export const learnSentences = {
   '{0} is damaged. It is kept as {1}': '{0} 파일이 손상되어 다음 이름으로 보관했습니다: {1}',
-  '{0} is damaged. Repair it, or begin again: kafka-lab lab start {1} --again':
-    '{0} 파일이 손상되었습니다. 파일을 고치거나 처음부터 다시 시작하세요: kafka-lab lab start {1} --again',
-  '{0} is damaged. Go on with the lab: kafka-lab lab start {1}':
-    '{0} 파일이 손상되었습니다. 실습을 이어서 하려면: kafka-lab lab start {1}',
+  '{0} is damaged. Repair it, or begin again: {1}':
+    '{0} 파일이 손상되었습니다. 파일을 고치거나 처음부터 다시 시작하세요: {1}',
+  '{0} is damaged. Go on with the lab: {1}': '{0} 파일이 손상되었습니다. 실습을 이어서 하려면: {1}',
   'The lab goes on at step {0}. Its earlier answers and points are lost.':
     '{0}단계부터 이어서 합니다. 지금까지의 답과 점수는 복구하지 못했습니다.',
   '{0} is damaged. Begin the step again: {1}': '{0} 파일이 손상되었습니다. 이 단계를 다시 시작하세요: {1}',
-  '{0} is damaged. Make it again from the step before: kafka-lab lab goto {1}, then {2}':
-    '{0} 파일이 손상되었습니다. 앞 단계에서 다시 만드세요: kafka-lab lab goto {1}, 이어서 {2}',
+  '{0} is damaged. Make it again from the step before: {1}, then {2}':
+    '{0} 파일이 손상되었습니다. 앞 단계에서 다시 만드세요: {1}, 이어서 {2}',
   '{0} is damaged. Begin the exercise again: {1}': '{0} 파일이 손상되었습니다. 이 문제를 다시 시작하세요: {1}',
   '{0} is damaged. Repair it or move it away, then try again':
     '{0} 파일이 손상되었습니다. 파일을 고치거나 다른 곳으로 옮긴 뒤 다시 시도하세요',
@@ -31,11 +30,11 @@ export const learnSentences = {
   'exam {0}/{1}': '시험 {0}/{1}',
   'Go on with the course: {0}': '학습 과정 이어서 하기: {0}',
   'To end this task for good: {0}': '이 문제 끝내기(되돌릴 수 없음): {0}',
-  'back to your lab: kafka-lab lab start {0}': '하던 실습으로 돌아가기: kafka-lab lab start {0}',
+  'back to your lab: {0}': '하던 실습으로 돌아가기: {0}',
   'you are back in lab {0}. Show its step: {1}': '{0}번 실습으로 돌아왔습니다. 현재 단계 보기: {1}',
   'Start your first drill: find the cause of an incident': '첫 훈련 시작: 장애 원인 찾기',
-  'You know the cause from the core path. The choices: kafka-lab drill causes':
-    '원인은 핵심 과정에서 배운 것 중 하나입니다. 후보 보기: kafka-lab drill causes',
+  'You know the cause from the core path. The choices: {0}':
+    '원인은 핵심 과정에서 배운 것 중 하나입니다. 후보 보기: {0}',
   'Repeat the exercises that are due': '복습할 연습 문제 풀기',
   'Practise what lab {0} has taught': '실습 {0}에서 배운 내용 연습하기',
   'Practise what lab {0} and earlier labs have taught': '실습 {0} 및 이전 실습에서 배운 내용 연습하기',
@@ -57,32 +56,29 @@ export const learnSentences = {
   'restart the brokers in turn while a producer writes': '프로듀서가 쓰는 동안 브로커를 한 대씩 재시작하기',
   'You have missed:': '놓친 것:',
   'Labs with skipped steps: {0}. Repeat one: `{1}`': '단계를 건너뛴 실습: {0}. 다시 하기: `{1}`',
-  'Wrong answers: {0}. Review them: `kafka-lab lab review`': '틀린 질문 {0}개. 복습하기: `kafka-lab lab review`',
-  'Exercises not played: {0}. Choose them in `kafka-lab learn --menu`':
-    '풀지 않은 연습 문제 {0}개. 메뉴에서 고르기: `kafka-lab learn --menu`',
+  'Wrong answers: {0}. Review them: `{1}`': '틀린 질문 {0}개. 복습하기: `{1}`',
+  'Exercises not played: {0}. Choose them in `{1}`': '풀지 않은 연습 문제 {0}개. 메뉴에서 고르기: `{1}`',
   'Where to go on:': '다음에 할 일:',
-  'One page to take to work: `kafka-lab learn --real-cluster`': '실제 작업에 쓸 안내: `kafka-lab learn --real-cluster`',
+  'One page to take to work: `{0}`': '실제 작업에 쓸 안내: `{0}`',
   'An incident with a hidden cause: `{0}`': '장애 원인을 찾는 훈련: `{0}`',
-  'The other labs: `kafka-lab lab list`': '나머지 실습: `kafka-lab lab list`',
+  'The other labs: `{0}`': '나머지 실습: `{0}`',
   'Continue the exam': '시험 이어서 보기',
   'Continue the drill': '훈련 이어서 하기',
   'Lab {0}, step {1} of {2}: {3}': '실습 {0}, {2}단계 중 {1}단계: {3}',
   'Core path: {0} of {1} labs.': '핵심 과정: 실습 {1}개 중 {0}개 완료.',
   'Questions due: {0}.': '복습할 질문 {0}개.',
   'Exercises due: {0}.': '복습할 연습 문제 {0}개.',
-  'Your course is in {0}. Go on with it: kafka-lab learn':
-    '진행 중인 학습 과정은 {0} 폴더에 있습니다. 이어서 하기: kafka-lab learn',
-  'your work in {0} is not included. To hand it in, open a terminal there and run: kafka-lab lab hand-in --all':
-    '{0} 폴더의 학습 기록은 포함되지 않습니다. 제출하려면 그 폴더에서 터미널을 열고 실행하세요: kafka-lab lab hand-in --all',
+  'Your course is in {0}. Go on with it: {1}': '진행 중인 학습 과정은 {0} 폴더에 있습니다. 이어서 하기: {1}',
+  'your work in {0} is not included. To hand it in, open a terminal there and run: {1}':
+    '{0} 폴더의 학습 기록은 포함되지 않습니다. 제출하려면 그 폴더에서 터미널을 열고 실행하세요: {1}',
   Back: '뒤로',
   'What next?': '무엇을 할까요?',
   '{0} finished': '{0}개 완료',
   'Next: {0}': '다음: {0}',
   'Press Enter to begin, or type skip, menu or quit.':
     'Enter를 누르면 시작합니다. 건너뛰기는 skip, 전체 과정은 menu, 종료는 quit.',
-  'The menu needs a terminal. List the labs: kafka-lab lab list':
-    '메뉴는 터미널에서만 쓸 수 있습니다. 실습 목록 보기: kafka-lab lab list',
-  'To go on later, in any folder: kafka-lab learn': '나중에 어느 폴더에서든 이어서 할 수 있습니다: kafka-lab learn',
+  'The menu needs a terminal. List the labs: {0}': '메뉴는 터미널에서만 쓸 수 있습니다. 실습 목록 보기: {0}',
+  'To go on later, in any folder: {0}': '나중에 어느 폴더에서든 이어서 할 수 있습니다: {0}',
   'If your shell does not find it: {0}': '셸이 명령을 찾지 못하면: {0}',
   'Your course was in {0}, which has no labs now.': '학습 과정을 진행하던 {0} 폴더에 지금은 실습 기록이 없습니다.',
   'The course goes on with your work in {0}': '{0} 폴더의 학습 기록으로 학습 과정을 이어 갑니다',

@@ -37,8 +37,7 @@ export const linkSentences = {
   'yes, at {0}, but a round trip takes {1} ms': '가능({0}). 단, 왕복에 {1} ms가 걸립니다',
   '{0}: a round trip to the leader takes {1} ms, because the link is slow':
     '{0}: 연결이 지연되어 리더까지 왕복에 {1} ms가 걸립니다',
-  "Broker {0} does not get the controller's decisions (kafka-lab explain broker {0})":
-    '브로커 {0}{은/는} 컨트롤러의 결정을 받지 못합니다 (kafka-lab explain broker {0})',
+  "Broker {0} does not get the controller's decisions ({1})": '브로커 {0}{은/는} 컨트롤러의 결정을 받지 못합니다 ({1})',
   'The disk of {0} is full. Free some space: {1}': '{0}의 디스크가 가득 찼습니다. 공간 확보: {1}',
   'The migration needs links between all nodes and to ZooKeeper. Repair the links: {0}':
     '마이그레이션하려면 모든 노드와 ZooKeeper가 서로 연결되어 있어야 합니다. 연결 장애 해제: {0}',

@@ -6,7 +6,7 @@ export const metricSentences = {
   '{0} on node {1}': '노드 {1}: {0}',
   'What it counts': '의미',
   'All metrics are healthy': '모든 메트릭이 정상입니다',
-  'The JMX name of each metric: kafka-lab metrics --format json': '메트릭의 JMX 이름: kafka-lab metrics --format json',
+  'The JMX name of each metric: {0}': '메트릭의 JMX 이름: {0}',
 
   // What each metric counts, the most urgent first.
   'partitions without a leader: clients cannot read or write them': '리더가 없어 읽거나 쓸 수 없는 파티션',
@@ -35,5 +35,5 @@ export const metricSentences = {
   'topics of the cluster': '클러스터의 토픽 수',
   'partitions of the cluster': '클러스터의 파티션 수',
   'ALERT {0} {1}': '알람 {0} {1}',
-  'Last log lines (for the full log of a node: kafka-lab log ID)': '최근 로그(노드별 전체 로그: kafka-lab log ID)',
+  'Last log lines (for the full log of a node: {0})': '최근 로그(노드별 전체 로그: {0})',
 } as const;

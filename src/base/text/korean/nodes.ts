@@ -21,8 +21,7 @@ export const nodeSentences = {
     '등록을 처리할 컨트롤러가 없어 두 번째 브로커 {0}{이/가} 대기합니다',
   '{0} is paused and does not react to SIGTERM: {1}, or {2}':
     '{0}{은/는} 일시 정지 상태여서 SIGTERM에 반응하지 않습니다: {1} 또는 {2}',
-  'Replace the disk with an empty one: kafka-lab fault lose-disk {0} --unformatted':
-    '빈 디스크로 교체하기: kafka-lab fault lose-disk {0} --unformatted',
+  'Replace the disk with an empty one: {0}': '빈 디스크로 교체하기: {0}',
   'Format it: {0}, then {1}': '포맷하려면 차례로 실행하세요: {0}, {1}',
   '{0} is full. Free some space: {2}': '{0} 디스크가 가득 찼습니다. 공간 확보: {2}',
   '{0}, where it keeps the metadata log, has failed': '메타데이터 로그가 있는 {0} 디렉터리가 고장 났습니다',
@@ -45,8 +44,8 @@ export const nodeSentences = {
   'Format it: {0}': '포맷하기: {0}',
   '{0}={1} is for KRaft, and this cluster has ZooKeeper':
     '{0}={1} 설정은 KRaft용인데 이 클러스터는 ZooKeeper 모드입니다',
-  '{0}={1}, but a broker is expected. For a controller: kafka-lab controller add':
-    '{0}={1} 설정은 브로커용이 아닙니다. 컨트롤러 추가하기: kafka-lab controller add',
+  '{0}={1}, but a broker is expected. For a controller: {2}':
+    '{0}={1} 설정은 브로커용이 아닙니다. 컨트롤러 추가하기: {2}',
   'the broker needs its own id, such as {0}': '브로커에는 고유한 ID가 필요합니다(예: {0})',
   'id {0} is taken. Use {1}': 'ID {0}{은/는} 이미 사용 중입니다. 이렇게 설정하세요: {1}',
   '{0}={1} points to another cluster': '{0}={1} 설정은 다른 클러스터를 가리킵니다',
@@ -54,8 +53,7 @@ export const nodeSentences = {
   '{0} is where node {1} keeps its logs. Set another directory in log.dirs':
     '{0}{은/는} 노드 {1}의 로그 디렉터리입니다. log.dirs에 다른 디렉터리를 지정하세요',
   "the quorum's voters are fixed while kraft.version is 0": 'kraft.version이 0이면 쿼럼의 투표 노드를 바꿀 수 없습니다',
-  'Raise it: kafka-features --bootstrap-server {0} upgrade --feature kraft.version=1':
-    '버전 올리기: kafka-features --bootstrap-server {0} upgrade --feature kraft.version=1',
+  'Raise it: {0}': '버전 올리기: {0}',
   'Kafka {0} with {1} cannot add controllers to an existing cluster':
     'Kafka {0}({1})에서는 기존 클러스터에 컨트롤러를 추가할 수 없습니다',
   '{0}, unless the cluster was created with kafka-lab init --dynamic-quorum':

@@ -13,22 +13,20 @@ export const pageSentences = {
     '브로커 {0}: {1}. 클러스터에 등록되어 있지만 리더를 맡은 파티션은 없습니다.',
   'Broker {0} is {1}. Its records are on its disk, where clients cannot read them.':
     '브로커 {0}: {1}. 레코드는 디스크에 있지만 클라이언트가 읽을 수 없습니다.',
-  '{0} Its process ended itself with an error. Read why: kafka-lab log {1}':
-    '{0} 프로세스가 오류로 스스로 종료했습니다. 원인 확인: kafka-lab log {1}',
+  '{0} Its process ended itself with an error. Read why: {1}':
+    '{0} 프로세스가 오류로 스스로 종료했습니다. 원인 확인: {1}',
   '{0}, noticed in {1} s': '{0}, 감지까지 {1}초',
-  'Shut broker {0} down cleanly. Other brokers take over its partitions first (kafka-lab broker stop {0}).':
-    '브로커 {0}{을/를} 정상 종료합니다. 리더 역할을 먼저 넘깁니다(kafka-lab broker stop {0}).',
-  'Kill broker {0}. The cluster notices later (kafka-lab broker kill {0}).':
-    '브로커 {0}{을/를} 강제 종료합니다. 클러스터는 나중에야 감지합니다(kafka-lab broker kill {0}).',
-  'Freeze broker {0}, like a long garbage collection (kafka-lab fault pause {0}).':
-    'GC가 오래 걸릴 때처럼 브로커 {0}{을/를} 일시 정지합니다(kafka-lab fault pause {0}).',
-  'Start broker {0}. It joins and catches up (kafka-lab broker start {0}).':
-    '브로커 {0}{을/를} 시작합니다. 클러스터에 참여해 리더를 따라잡습니다(kafka-lab broker start {0}).',
-  'Resume broker {0} (kafka-lab fault resume {0}).': '브로커 {0}{을/를} 재개합니다(kafka-lab fault resume {0}).',
-  'Broker {0} stops fetching, so it falls behind (kafka-lab fault slow-follower {0}).':
-    '브로커 {0}{이/가} fetch를 멈추고 뒤처집니다(kafka-lab fault slow-follower {0}).',
-  'End the faults of broker {0} (kafka-lab fault clear {0}).':
-    '브로커 {0}의 장애를 해제합니다(kafka-lab fault clear {0}).',
+  'Shut broker {0} down cleanly. Other brokers take over its partitions first ({1}).':
+    '브로커 {0}{을/를} 정상 종료합니다. 리더 역할을 먼저 넘깁니다({1}).',
+  'Kill broker {0}. The cluster notices later ({1}).':
+    '브로커 {0}{을/를} 강제 종료합니다. 클러스터는 나중에야 감지합니다({1}).',
+  'Freeze broker {0}, like a long garbage collection ({1}).':
+    'GC가 오래 걸릴 때처럼 브로커 {0}{을/를} 일시 정지합니다({1}).',
+  'Start broker {0}. It joins and catches up ({1}).':
+    '브로커 {0}{을/를} 시작합니다. 클러스터에 참여해 리더를 따라잡습니다({1}).',
+  'Resume broker {0} ({1}).': '브로커 {0}{을/를} 재개합니다({1}).',
+  'Broker {0} stops fetching, so it falls behind ({1}).': '브로커 {0}{이/가} fetch를 멈추고 뒤처집니다({1}).',
+  'End the faults of broker {0} ({1}).': '브로커 {0}의 장애를 해제합니다({1}).',
   'Write a record to {0}, and wait for no answer.': '{0}에 레코드를 쓰고 응답을 기다리지 않습니다.',
   'Write a record to {0}, and wait only for the leader.': '{0}에 레코드를 쓰고 리더만 기다립니다.',
   'Write a record to {0}, and wait for the whole ISR.': '{0}에 레코드를 쓰고 ISR 전체를 기다립니다.',
@@ -36,8 +34,8 @@ export const pageSentences = {
   stop: '종료',
   kill: '강제 종료',
   'power off': '전원 끄기',
-  'Cut the power. Broker {0} loses the records that are only in memory (kafka-lab fault power-off {0}).':
-    '전원을 끕니다. 브로커 {0}의 메모리에만 있던 레코드는 사라집니다(kafka-lab fault power-off {0}).',
+  'Cut the power. Broker {0} loses the records that are only in memory ({1}).':
+    '전원을 끕니다. 브로커 {0}의 메모리에만 있던 레코드는 사라집니다({1}).',
   pause: '일시 정지',
   start: '시작',
   resume: '재개',
@@ -211,16 +209,14 @@ export const pageSentences = {
   // The head of the page.
   'Cluster {0}. kafka-lab simulates Kafka {1}.': '클러스터 {0}. kafka-lab이 Kafka {1}{을/를} 시뮬레이션합니다.',
   'kafka-lab web has ended': 'kafka-lab web이 종료됨',
-  'Move the clock of the cluster by {0} s (kafka-lab clock advance {0}s).':
-    '클러스터의 시계를 {0}초 진행합니다(kafka-lab clock advance {0}s).',
+  'Move the clock of the cluster by {0} s ({1}).': '클러스터의 시계를 {0}초 진행합니다({1}).',
   Step: '한 단계',
-  'Let one follower fetch once (kafka-lab clock step).': '팔로워 하나가 한 번 복제합니다(kafka-lab clock step).',
+  'Let one follower fetch once ({0}).': '팔로워 하나가 한 번 복제합니다({0}).',
   Elect: '선출',
   'Make the first replica of each partition its leader again (kafka-leader-election, preferred).':
     '파티션마다 첫 번째 레플리카를 다시 리더로 만듭니다(kafka-leader-election, preferred).',
   Undo: '되돌리기',
-  'Undo the last command that changed the cluster (kafka-lab undo).':
-    '클러스터를 바꾼 마지막 명령을 되돌립니다(kafka-lab undo).',
+  'Undo the last command that changed the cluster ({0}).': '클러스터를 바꾼 마지막 명령을 되돌립니다({0}).',
   'The time of the cluster. It follows the wall clock.': '클러스터의 시각입니다. 실제 시계를 따릅니다.',
   'The time of the cluster. It stands still until a command or a button moves it.':
     '클러스터의 시각입니다. 명령이나 버튼으로 진행할 때까지 멈춰 있습니다.',

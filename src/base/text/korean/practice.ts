@@ -2,7 +2,7 @@
 export const practiceSentences = {
   "Use Kafka's tools with {0}.": 'Kafka 도구에는 {0} 옵션을 붙이세요.',
   'For brokers and time: {0}': '브로커와 시간: {0}',
-  'Then: {0}': '다음: {0}',
+  'Then: {0}': '그다음: {0}',
   'Answer: {0}': '답하기: {0}',
   'give up, and see the solution': '포기하고 해답 보기',
   'The answer is {0}.': '정답은 {0}입니다.',
@@ -14,8 +14,8 @@ export const practiceSentences = {
     '문제는 끝났지만 클러스터는 더 살펴볼 수 있습니다. Enter를 누르면 넘어갑니다.',
   'You have learned all exercises of this set. Further rounds only repeat them.':
     '이 범위의 문제를 모두 익혔습니다. 이제부터는 익힌 문제만 다시 나옵니다.',
-  'You have tried all exercises of this set, and none is due. See when they return: kafka-lab practice list':
-    '이 범위의 문제를 모두 풀어 봤고, 지금 복습할 문제는 없습니다. 복습 일정: kafka-lab practice list',
+  'You have tried all exercises of this set, and none is due. See when they return: {0}':
+    '이 범위의 문제를 모두 풀어 봤고, 지금 복습할 문제는 없습니다. 복습 일정: {0}',
   'leave the round': '연습 멈추기',
   'Done with the solution, so it counts as missed.': '풀이를 보고 해결했으므로 틀린 문제로 기록됩니다.',
   'Right.': '맞았습니다.',
@@ -30,17 +30,15 @@ export const practiceSentences = {
   learned: '다 익힘',
   'repeat now': '지금 복습',
   'again in {0}': '{0} 뒤 복습',
-  'Another round: kafka-lab practice': '한 번 더 연습하기: kafka-lab practice',
-  'You have left the round. To go on with it: kafka-lab practice': '연습을 멈췄습니다. 이어서 하기: kafka-lab practice',
-  'Questions of labs that are due: {0}. Answer them: kafka-lab lab review':
-    '복습할 실습 질문이 {0}개 있습니다: kafka-lab lab review',
-  'Exercises that are due: {0}. Repeat them: kafka-lab practice':
-    '복습할 연습 문제가 {0}개 있습니다: kafka-lab practice',
-  'Due: {0}, new: {1}, learned: {2}. Begin a round: kafka-lab practice [SUBJECT]':
-    '복습 {0}개, 새 문제 {1}개, 다 익힘 {2}개. 시작: kafka-lab practice [SUBJECT]',
+  'Another round: {0}': '한 번 더 연습하기: {0}',
+  'You have left the round. To go on with it: {0}': '연습을 멈췄습니다. 이어서 하기: {0}',
+  'Questions of labs that are due: {0}. Answer them: {1}': '복습할 실습 질문이 {0}개 있습니다: {1}',
+  'Exercises that are due: {0}. Repeat them: {1}': '복습할 연습 문제가 {0}개 있습니다: {1}',
+  'Due: {0}, new: {1}, learned: {2}. Begin a round, also for a subject: {3}':
+    '복습 {0}개, 새 문제 {1}개, 다 익힘 {2}개. 시작(주제 지정 가능): {3}',
   practice: '연습',
 
-  'No round is running. Begin one: kafka-lab practice': '진행 중인 연습이 없습니다. 시작하기: kafka-lab practice',
+  'No round is running. Begin one: {0}': '진행 중인 연습이 없습니다. 시작하기: {0}',
   'This exercise asks for a change, not for an answer': '이 문제는 답을 적는 것이 아니라 클러스터를 바꾸는 문제입니다',
   'There are no exercises for {0}. The subjects are {1}.': '{0}에 해당하는 연습 문제가 없습니다. 주제는 {1}입니다.',
   'None of these exercises works in {0}': '고른 문제 중 {0}에서 풀 수 있는 것이 없습니다',

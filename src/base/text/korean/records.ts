@@ -35,8 +35,8 @@ export const recordSentences = {
   missing: '누락됨',
   '{0}; {1} refused': '{0}, 거부 {1}개',
   'There are no topics yet.': '아직 토픽이 없습니다.',
-  '{0} is damaged at offset {1}: {2}. Find everything that is damaged: kafka-lab verify':
-    '{0}{이/가} 오프셋 {1}에서 손상되었습니다: {2}. 손상된 곳을 모두 찾으려면: kafka-lab verify',
+  '{0} is damaged at offset {1}: {2}. Find everything that is damaged: {3}':
+    '{0}{이/가} 오프셋 {1}에서 손상되었습니다: {2}. 손상된 곳을 모두 찾으려면: {3}',
 
   // A write.
   'The leader dropped {0} as a duplicate, because --epoch starts at sequence 0 again. Leave out --epoch':
@@ -94,10 +94,10 @@ export const recordSentences = {
   "The cluster's clock is {0} behind this computer's, and so are the timestamps of new records.":
     '클러스터 시계가 이 컴퓨터보다 {0} 느립니다. 새 레코드의 타임스탬프도 그만큼 느립니다.',
   '{0} (live: it follows the wall clock)': '{0}, 실시간(live): 실제 시계를 따름',
-  'No step is pending: followers fetch immediately. To change that: kafka-lab replication stepwise':
-    '팔로워가 즉시 복제하고 있어 진행할 단계가 없습니다. 한 단계씩 복제하려면: kafka-lab replication stepwise',
+  'No step is pending: followers fetch immediately. To change that: {0}':
+    '팔로워가 즉시 복제하고 있어 진행할 단계가 없습니다. 한 단계씩 복제하려면: {0}',
   'Nothing to fetch: every follower has all records and knows the high watermark':
     '가져갈 것이 없습니다. 모든 팔로워의 레코드와 하이 워터마크가 최신입니다',
-  'A retry has added {0} to the log again, because the producer is not idempotent: kafka-lab ledger {1}':
-    '멱등 프로듀서가 아니라서 재시도 때 {0}{이/가} 로그에 중복 기록되었습니다: kafka-lab ledger {1}',
+  'A retry has added {0} to the log again, because the producer is not idempotent: {1}':
+    '멱등 프로듀서가 아니라서 재시도 때 {0}{이/가} 로그에 중복 기록되었습니다: {1}',
 } as const;

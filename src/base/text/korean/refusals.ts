@@ -10,7 +10,7 @@ export const refusalSentences = {
   'There is no {0}. Valid ids: {1}': '{0}{이/가} 없습니다. 사용할 수 있는 ID: {1}',
   'There is no {0}: with ZooKeeper, a broker is the controller':
     '{0}{이/가} 없습니다. ZooKeeper 모드에서는 브로커가 컨트롤러를 맡습니다',
-  'There is no broker {0}. See: kafka-lab broker list': '브로커 {0}{이/가} 없습니다. 목록 보기: kafka-lab broker list',
+  'There is no broker {0}. See: {1}': '브로커 {0}{이/가} 없습니다. 목록 보기: {1}',
   '{0} is already running': '{0}{은/는} 이미 실행 중입니다',
   '{0} is already paused': '{0}{은/는} 이미 일시 정지 상태입니다',
   '{0} is not running': '{0}{은/는} 실행 중이 아닙니다',
@@ -18,29 +18,26 @@ export const refusalSentences = {
   '{0} is paused, not stopped: {1}': '{0}{은/는} 종료된 것이 아니라 일시 정지 상태입니다. 재개하기: {1}',
   'Broker {0} is running. Kill it first, then take its disk away: {1}':
     '브로커 {0}{이/가} 실행 중입니다. 빈 디스크로 바꾸려면 먼저 강제 종료하세요: {1}',
-  'There is no partition {0}. See: kafka-lab status': '파티션 {0}{이/가} 없습니다. 목록 보기: kafka-lab status',
-  'There is no topic {0}. List them with: kafka-topics --bootstrap-server {1} --list':
-    '토픽 {0}{이/가} 없습니다. 목록 보기: kafka-topics --bootstrap-server {1} --list',
+  'There is no partition {0}. See: {1}': '파티션 {0}{이/가} 없습니다. 목록 보기: {1}',
+  'There is no topic {0}. List them with: {1}': '토픽 {0}{이/가} 없습니다. 목록 보기: {1}',
 
   // The cluster's file.
-  'There is no cluster here (no {0}). Create one with: kafka-lab init':
-    '이 폴더에는 클러스터가 없습니다({0} 없음). 만들기: kafka-lab init',
+  'There is no cluster here (no {0}). Create one with: {1}': '이 폴더에는 클러스터가 없습니다({0} 없음). 만들기: {1}',
   '{0}. Your last cluster is in {1}. Open it with: cd {2}':
     '{0}. 마지막으로 사용한 클러스터는 {1}에 있습니다. 이동하기: cd {2}',
-  'There is no cluster here. Create one with: kafka-lab init':
-    '이 폴더에는 클러스터가 없습니다. 만들려면: kafka-lab init',
+  'There is no cluster here. Create one with: {0}': '이 폴더에는 클러스터가 없습니다. 만들려면: {0}',
   '{0}. Back to your last work: cd {1}': '{0}. 마지막으로 작업한 폴더: cd {1}',
   '{0}. Others are in: {1}': '{0}. 다른 클러스터: {1}',
-  '{0}. Your last lab is in {1}. Open it with cd {2}, and then run: kafka-lab lab':
-    '{0}. 마지막으로 진행한 실습은 {1}에 있습니다. cd {2} 명령으로 이동한 뒤 실행하세요: kafka-lab lab',
-  '{0}. Your last lab is in {1}. Open it with: cd {2} && kafka-lab lab':
-    '{0}. 마지막으로 진행한 실습은 {1}에 있습니다. 이어서 하기: cd {2} && kafka-lab lab',
+  '{0}. Your last lab is in {1}. Open it with cd {2}, and then run: {3}':
+    '{0}. 마지막으로 진행한 실습은 {1}에 있습니다. cd {2} 명령으로 이동한 뒤 실행하세요: {3}',
+  '{0}. Your last lab is in {1}. Open it with: cd {2} && {3}':
+    '{0}. 마지막으로 진행한 실습은 {1}에 있습니다. 이어서 하기: cd {2} && {3}',
   '{0}. Other labs are in: {1}': '{0}. 다른 실습: {1}',
   'There is no cluster here': '이 폴더에는 클러스터가 없습니다',
   'There is nothing to take back': '되돌릴 명령이 없습니다',
   'There is nothing to repeat': '다시 실행할 명령이 없습니다',
-  'watch needs a terminal. To print the state once: kafka-lab status':
-    'watch는 터미널에서만 실행할 수 있습니다. 상태를 한 번만 출력하기: kafka-lab status',
+  'watch needs a terminal. To print the state once: {0}':
+    'watch는 터미널에서만 실행할 수 있습니다. 상태를 한 번만 출력하기: {0}',
 
   // The command line.
   'error: {0} (see --help)': '오류: {0} (사용법: --help)',

@@ -54,8 +54,8 @@ export const rehearsalSentences = {
   Sends: '송신',
   Receives: '수신',
   'To copy': '복사량',
-  'No controller is active, so a restarted broker cannot return. See: kafka-lab status':
-    '활성 컨트롤러가 없어 재시작한 브로커가 복귀할 수 없습니다. 확인: kafka-lab status',
+  'No controller is active, so a restarted broker cannot return. See: {0}':
+    '활성 컨트롤러가 없어 재시작한 브로커가 복귀할 수 없습니다. 확인: {0}',
   'The plan was not tested, because a node does not answer (see kafka-lab status): {0}':
     '응답하지 않는 노드가 있어 계획을 검증하지 못했습니다(kafka-lab status 참고): {0}',
   'No broker is running. Start one: {0}': '실행 중인 브로커가 없습니다. 시작하기: {0}',

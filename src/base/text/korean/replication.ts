@@ -8,8 +8,7 @@ export const replicationSentences = {
     '브로커가 1초에 복제하는 양 또는 unlimited. 새 클러스터에서는 100MB',
   'Write the bytes of a second, from 1kB to 1000GB, such as 20MB. Or write unlimited.':
     '초당 바이트 수를 1kB에서 1000GB 사이로 적으세요(예: 20MB). 제한을 없애려면 unlimited라고 적으세요.',
-  'Give a duration, a rate, or both: kafka-lab replication catch-up 45s --rate 20MB':
-    '시간이나 속도 중 하나 이상을 지정하세요: kafka-lab replication catch-up 45s --rate 20MB',
+  'Give a duration, a rate, or both: {0}': '시간이나 속도 중 하나 이상을 지정하세요: {0}',
   'broker {0} is still copying the missing {1} bytes, at {2} bytes/s':
     '브로커 {0}{이/가} 남은 {1}바이트를 초당 {2}바이트로 복제하는 중',
   'While producers write {1} bytes/s and it copies only {2}, broker {0} never catches up.':

@@ -38,9 +38,8 @@ export const reportSentences = {
   'Results of the class (learners: {0})': '수업 결과 (학습자 {0}명)',
   'Results by learner': '학습자별 결과',
   'All answers, with names': '질문별 답과 이름',
-  'This drill belongs to an exam. Hand in the whole exam: kafka-lab exam hand-in':
-    '이 훈련은 시험의 일부입니다. 시험 전체 제출하기: kafka-lab exam hand-in',
-  'A running drill cannot be handed in. Finish it first: kafka-lab drill finish':
-    '진행 중인 훈련은 제출할 수 없습니다. 먼저 끝내세요: kafka-lab drill finish',
+  'This drill belongs to an exam. Hand in the whole exam: {0}': '이 훈련은 시험의 일부입니다. 시험 전체 제출하기: {0}',
+  'A running drill cannot be handed in. Finish it first: {0}':
+    '진행 중인 훈련은 제출할 수 없습니다. 먼저 끝내세요: {0}',
   '{0} has more than {1} lists and objects': '{0}에 든 목록과 객체가 {1}개를 넘습니다',
 } as const;

@@ -44,7 +44,7 @@ export const screenSentences = {
   '{0} are unavailable, and acks=all fails or waits in {1} more.':
     '{0}{은/는} 사용할 수 없고, 다른 {1}개는 acks=all이 실패하거나 대기합니다.',
   'No broker has started yet.': '아직 시작한 브로커가 없습니다.',
-  'Start one with: kafka-server-start FILE': '브로커 시작하기: kafka-server-start FILE',
+  'Start one with: {0}': '브로커 시작하기: {0}',
   'Create a topic with:': '토픽은 이렇게 만드세요:',
   '{0} is healthy': '{0}{은/는} 정상입니다',
   'All {0} partitions are healthy': '파티션 {0}개 모두 정상입니다',
@@ -81,7 +81,7 @@ export const screenSentences = {
   'other leader epoch': '리더 에포크 불일치',
   throttled: '스로틀 적용 중',
   '{0} (the clock stands still)': '{0}(시계 멈춤)',
-  'Why: kafka-lab explain    History: kafka-lab events': '이유: kafka-lab explain    이력: kafka-lab events',
+  'Why: {0}    History: {1}': '이유: {0}    이력: {1}',
   'For example {0}': '예: {0}',
   'Why, in {0}': '이유({0})',
   'It also ends this: {0}.': '함께 해결되는 문제: {0}.',

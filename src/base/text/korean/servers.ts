@@ -9,12 +9,11 @@ export const serverSentences = {
   'no node': '노드 0개',
   'Write a server.properties for each node. Run {0}, then kafka-server-start':
     '노드마다 server.properties를 작성하세요. {0} 다음에 kafka-server-start를 실행합니다',
-  'This cluster has no node yet. Start the first one: kafka-server-start FILE':
-    '이 클러스터에는 아직 노드가 없습니다. 첫 노드를 시작하세요: kafka-server-start FILE',
-  'There is no {0}. Start it: kafka-server-start FILE': '{0}: 없는 노드입니다. 시작하세요: kafka-server-start FILE',
+  'This cluster has no node yet. Start the first one: {0}':
+    '이 클러스터에는 아직 노드가 없습니다. 첫 노드를 시작하세요: {0}',
+  'There is no {0}. Start it: {1}': '{0}: 없는 노드입니다. 시작하세요: {1}',
   'a majority of the voters started': '투표 노드 과반수가 시작됨',
-  'No broker has started yet. Start one with: kafka-server-start FILE':
-    '아직 시작한 브로커가 없습니다. 시작하기: kafka-server-start FILE',
+  'No broker has started yet. Start one with: {0}': '아직 시작한 브로커가 없습니다. 시작하기: {0}',
   'No broker has started yet. Start ZooKeeper with zookeeper-server-start, then run kafka-server-start.':
     '아직 시작한 브로커가 없습니다. zookeeper-server-start로 ZooKeeper를 먼저 시작한 뒤 kafka-server-start로 브로커를 시작하세요.',
   'a whole number from 0 to {0}': '0부터 {0}까지의 정수',
@@ -24,8 +23,7 @@ export const serverSentences = {
   'the file is for {0}, and this cluster is not. For a new cluster: {1}':
     '이 파일은 {0}용인데 이 클러스터는 다른 모드입니다. 새 클러스터 만들기: {1}',
   'zookeeper.connect must have the port {0}': 'zookeeper.connect의 포트는 {0}이어야 합니다',
-  'ZooKeeper is not running. Start it: zookeeper-server-start FILE':
-    'ZooKeeper가 실행 중이 아닙니다. 시작하세요: zookeeper-server-start FILE',
+  'ZooKeeper is not running. Start it: {0}': 'ZooKeeper가 실행 중이 아닙니다. 시작하세요: {0}',
   'no quorum exists yet. First start a controller that was formatted with --standalone or --initial-controllers':
     '아직 쿼럼이 없습니다. --standalone 또는 --initial-controllers로 포맷한 컨트롤러를 먼저 시작하세요',
   'ZooKeeper is not running. The broker waits up to {0} s for it':

@@ -19,8 +19,8 @@ export const shareSentences = {
   '{0} must be the address of the site. It begins with https://, http:// or file://, and has no # and no space':
     '{0}에는 사이트 주소를 지정하세요. https://, http:// 또는 file://로 시작해야 하고, #이나 공백은 쓸 수 없습니다',
 
-  'To open it, paste it into the page kafka-lab.html, or run: kafka-lab open LINK':
-    '링크를 열려면 kafka-lab.html 페이지에 붙여 넣거나 다음을 실행하세요: kafka-lab open LINK',
+  'To open it, paste it into the page kafka-lab.html, or run: {0}':
+    '링크를 열려면 kafka-lab.html 페이지에 붙여 넣거나 다음을 실행하세요: {0}',
   'The link contains your commands, with their records and the files that they read.':
     '링크에는 실행한 명령과 레코드, 명령이 읽은 파일이 들어 있습니다.',
   'The link contains the values of these variables of your compose file: {0}':
@@ -37,8 +37,8 @@ export const shareSentences = {
   'The link starts the lab {0} from its beginning.': '이 링크는 실습 {0}{을/를} 처음부터 시작합니다.',
   'The link starts the drill with seed {0}, level {1} from its beginning. It hides the cause.':
     '이 링크는 시드 {0}, 레벨 {1} 훈련을 처음부터 시작합니다. 원인은 드러나지 않습니다.',
-  'No link can hold this cluster: {0}. Send a file instead: kafka-lab export cluster.klab':
-    '이 클러스터는 링크에 담을 수 없습니다: {0}. 대신 파일을 보내세요: kafka-lab export cluster.klab',
+  'No link can hold this cluster: {0}. Send a file instead: {1}':
+    '이 클러스터는 링크에 담을 수 없습니다: {0}. 대신 파일을 보내세요: {1}',
   'its commands give another cluster when they run again, for example because they ran at the same time':
     '명령을 다시 실행하면 다른 클러스터가 됩니다. 여러 명령을 동시에 실행했을 때 이럴 수 있습니다',
   'it is an imported cluster, which no commands have made':
@@ -53,8 +53,7 @@ export const shareSentences = {
   'its commands need more than {0} units of work': '명령의 작업량이 {0}단위를 넘습니다',
   'its commands need more than {0} steps of calculation': '명령의 계산량이 {0}단계를 넘습니다',
   'its commands need more than {0} s': '명령 실행에 {0}초 넘게 걸립니다',
-  'No lab is active. Name one: kafka-lab share --lab 1':
-    '진행 중인 실습이 없습니다. 실습을 지정하세요: kafka-lab share --lab 1',
+  'No lab is active. Name one: {0}': '진행 중인 실습이 없습니다. 실습을 지정하세요: {0}',
   'A link can name only a built-in lab, and {0} is none. Send its file':
     '링크로는 내장 실습만 공유할 수 있습니다. {0}{은/는} 내장 실습이 아니므로 파일을 보내세요',
   "A link can name only a built-in drill. Send the drill's file":
@@ -63,8 +62,8 @@ export const shareSentences = {
 
   'This is not a link of kafka-lab. A link has #kl1x in it':
     'kafka-lab 링크가 아닙니다. 링크에는 #kl1x가 들어 있습니다',
-  'The link has {0} characters, and the limit is {1}. Ask for a file from: kafka-lab export':
-    '링크가 {0}자여서 한도인 {1}자를 넘습니다. 다음 명령으로 만든 파일을 요청하세요: kafka-lab export',
+  'The link has {0} characters, and the limit is {1}. Ask for a file from: {2}':
+    '링크가 {0}자여서 한도인 {1}자를 넘습니다. 다음 명령으로 만든 파일을 요청하세요: {2}',
   'The link is cut off or was changed. Copy the whole link, or ask for it again':
     '링크가 잘렸거나 바뀌었습니다. 링크 전체를 복사하거나 다시 보내 달라고 하세요',
   'A newer kafka-lab made this link (format {0}, this one knows {1}). Update kafka-lab':
@@ -92,14 +91,12 @@ export const shareSentences = {
     '링크를 열었습니다({0}). 이제 여기서 실행하는 명령은 모두 이 클러스터를 사용합니다.',
   'All commands here use {0} again, as you left it.': '{0}{으로/로} 돌아왔습니다. 하던 작업이 그대로 남아 있습니다.',
   'Return to your own work: {0}': '원래 작업으로 돌아가기: {0}',
-  'Come here again later: kafka-lab open {0}': '나중에 다시 열기: kafka-lab open {0}',
+  'Come here again later: {0}': '나중에 다시 열기: {0}',
   'No link is open. Commands use your own work.': '열려 있는 링크가 없습니다. 명령은 원래 작업에 적용됩니다.',
-  'Commands use your own work again. Return to the link: kafka-lab open {0}':
-    '원래 작업으로 돌아왔습니다. 링크 다시 열기: kafka-lab open {0}',
+  'Commands use your own work again. Return to the link: {0}': '원래 작업으로 돌아왔습니다. 링크 다시 열기: {0}',
   'Commands use {0}.': '지금은 {0}{을/를} 사용하고 있습니다.',
   'Opened links: {0}': '열어 둔 링크: {0}',
-  'There is no opened link {0}. See them with: kafka-lab open':
-    '열어 둔 링크 중에 {0}{이/가} 없습니다. 목록 보기: kafka-lab open',
+  'There is no opened link {0}. See them with: {1}': '열어 둔 링크 중에 {0}{이/가} 없습니다. 목록 보기: {1}',
 
   Share: '공유',
   'Share a link': '링크 공유',

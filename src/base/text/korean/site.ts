@@ -177,8 +177,8 @@ export const siteSentences = {
   'The cluster in this file becomes your cluster.': '이 파일의 클러스터가 내 클러스터가 됩니다.',
   'This leaves the cluster of the link.': '링크로 연 클러스터에서 나갑니다.',
   'This leaves the lab or drill. Your progress is kept.': '실습이나 훈련에서 나갑니다. 진행 상황은 유지됩니다.',
-  'Your own cluster is kept as a snapshot. To return to it: kafka-lab snapshot restore {0}':
-    '기존 클러스터는 스냅샷으로 남습니다. 돌아가려면: kafka-lab snapshot restore {0}',
+  'Your own cluster is kept as a snapshot. To return to it: {0}':
+    '기존 클러스터는 스냅샷으로 남습니다. 돌아가려면: {0}',
   '{0} is stored in this browser, under Files. Download it to use it elsewhere.':
     '{0} 파일은 이 브라우저의 파일 메뉴에 저장되었습니다. 다른 곳에서 쓰려면 다운로드하세요.',
   '{0} cannot be read. If it is a folder, add its files.':

@@ -106,7 +106,7 @@ export const statusSentences = {
   'In sync': '동기화',
   Preferred: '선호',
   '{0} Writes and reads work.': '{0} 쓰기와 읽기는 정상입니다.',
-  'Why: kafka-lab explain    One topic: {0}': '이유: kafka-lab explain    토픽 하나: {0}',
+  'Why: {0}    One topic: {1}': '이유: {0}    토픽 하나: {1}',
   "(+N) counts Kafka's own topics": '(+N)은 Kafka 내부 토픽의 파티션 수',
   unreachable: '연결 불가',
 } as const;

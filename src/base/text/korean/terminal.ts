@@ -39,6 +39,6 @@ export const terminalSentences = {
   'To see what this terminal has, type: help': '이 터미널에서 쓸 수 있는 명령 보기: help',
   'Answer with y or n.': 'y(네) 또는 n(아니요)으로 답하세요.',
   'If that is your answer, type: {0}': '답을 입력한 것이라면: {0}',
-  '{0}. Back to your practice: kafka-lab practice': '{0}. 연습으로 돌아가기: kafka-lab practice',
-  '{0}. Back to your labs: kafka-lab lab list': '{0}. 실습으로 돌아가기: kafka-lab lab list',
+  '{0}. Back to your practice: {1}': '{0}. 연습으로 돌아가기: {1}',
+  '{0}. Back to your labs: {1}': '{0}. 실습으로 돌아가기: {1}',
 } as const;

@@ -33,14 +33,11 @@ export const toleranceSentences = {
   "option '{0}' describes a new topic, so it cannot be used with {1}":
     "'{0}' 옵션은 새 토픽을 정의하므로 {1}{과/와} 함께 쓸 수 없습니다",
   '{0} replicas need at least as many brokers, not {1}': '레플리카가 {0}개면 브로커도 그만큼 필요한데 {1}대뿐입니다',
-  'The search does not know the rules of a migration. Finish it first: kafka-lab migrate':
-    '마이그레이션 중인 클러스터는 탐색할 수 없습니다. 먼저 마이그레이션을 끝내세요: kafka-lab migrate',
-  'There is no cluster here. Ask about settings: kafka-lab tolerance --replication-factor 3':
-    '여기에는 클러스터가 없습니다. 설정으로 조사하세요: kafka-lab tolerance --replication-factor 3',
-  'The cluster has no topic. Ask about settings: kafka-lab tolerance --replication-factor 3':
-    '클러스터에 토픽이 없습니다. 설정으로 조사하세요: kafka-lab tolerance --replication-factor 3',
-  'There is no topic or partition {0}. See: kafka-lab status':
-    '{0}{이라는/라는} 토픽이나 파티션이 없습니다. 확인: kafka-lab status',
+  'The search does not know the rules of a migration. Finish it first: {0}':
+    '마이그레이션 중인 클러스터는 탐색할 수 없습니다. 먼저 마이그레이션을 끝내세요: {0}',
+  'There is no cluster here. Ask about settings: {0}': '여기에는 클러스터가 없습니다. 설정으로 조사하세요: {0}',
+  'The cluster has no topic. Ask about settings: {0}': '클러스터에 토픽이 없습니다. 설정으로 조사하세요: {0}',
+  'There is no topic or partition {0}. See: {1}': '{0}{이라는/라는} 토픽이나 파티션이 없습니다. 확인: {1}',
   'No broker has a rack. Set broker.rack first.': '랙이 지정된 브로커가 없습니다. 먼저 broker.rack을 설정하세요.',
   'The search found no such accident with up to {0} failures.':
     '장애 {0}번까지 탐색했지만 그런 사고는 찾지 못했습니다.',
@@ -111,7 +108,6 @@ export const toleranceSentences = {
     '네트워크 지연, 클라이언트 단절, 디스크 고장은 탐색에 반영하지 않았습니다.',
   'Unknown: the search cannot rebuild the present faults of {0}.':
     '알 수 없음: {0}의 현재 장애 상태를 탐색에서 재현할 수 없습니다.',
-  '{0} See: kafka-lab status': '{0} 확인: kafka-lab status',
   'The search does not use: {0}': '탐색에 쓰지 않는 설정: {0}',
   'First to stop writes: {0}': '쓰기가 가장 먼저 멈추는 파티션: {0}',
   'Weakest, and meant below: {0}': '가장 취약한 파티션(아래 설명의 대상): {0}',
@@ -193,7 +189,7 @@ export const toleranceSentences = {
   '{0} more machines': '서버가 {0}대 더 필요합니다',
   'one more broker': '브로커가 한 대 더 필요합니다',
   '{0} more brokers': '브로커가 {0}대 더 필요합니다',
-  'repair the cluster first (kafka-lab status)': '클러스터부터 복구(kafka-lab status)',
+  'repair the cluster first ({0})': '클러스터부터 복구({0})',
   'the replicas need time to catch up': '레플리카가 따라잡을 시간이 필요합니다',
   'each write waits for the slowest replica in the ISR': '쓰기마다 ISR에서 가장 느린 레플리카를 기다립니다',
   'the partition stays offline until a complete replica returns':
@@ -278,8 +274,8 @@ export const toleranceSentences = {
 
   'How many failures does it survive?': '장애를 몇 번까지 견딜까요?',
   'count the failures': '장애 횟수 계산',
-  'The fewest that stop writes or lose a record (kafka-lab tolerance {0}).':
-    '쓰기가 멈추거나 레코드가 유실되는 최소 장애 횟수를 찾습니다(kafka-lab tolerance {0}).',
+  'The fewest that stop writes or lose a record ({1}).':
+    '쓰기가 멈추거나 레코드가 유실되는 최소 장애 횟수를 찾습니다({1}).',
   'play the accident': '사고 재생',
   'The search leaves out the time that a starting broker needs to catch up.':
     '시작 중인 브로커가 따라잡는 데 걸리는 시간은 탐색에 반영하지 않습니다.',

@@ -6,8 +6,8 @@ export const windowsPathSentences = {
     'cmd는 Windows에만 있습니다. --shell sh 또는 --shell powershell을 사용하세요',
   'for a test script: sleep, date and timeout also use a simulated clock':
     '테스트 스크립트용: sleep, date, timeout도 시뮬레이션 시계를 사용',
-  'env --clock needs sh, bash or zsh, and does not work on Windows. Run your script with: kafka-lab shell FILE':
-    'env --clock은 sh, bash, zsh에서만 동작하며 Windows는 지원하지 않습니다. 스크립트 실행 방법: kafka-lab shell FILE',
+  'env --clock needs sh, bash or zsh, and does not work on Windows. Run your script with: {0}':
+    'env --clock은 sh, bash, zsh에서만 동작하며 Windows는 지원하지 않습니다. 스크립트 실행 방법: {0}',
   'to let sleep move this clock in your own script, begin the script with:':
     '직접 작성한 스크립트의 sleep으로 이 시계를 진행하려면 스크립트 앞부분에 다음 줄을 넣으세요:',
   'date cannot set a simulated clock. Use kafka-lab clock advance':
@@ -31,8 +31,7 @@ export const windowsPathSentences = {
     '이 폴더에 실제 Kafka가 있는 것 같습니다: {0}. 빈 폴더를 사용하세요',
   'This folder is now like the download of Kafka {0} ({1}), with bin and {2}. No server runs yet.':
     '이 폴더에 Kafka {0}({1}) 배포판처럼 bin과 {2}를 만들었습니다. 실행 중인 서버는 아직 없습니다.',
-  'Ports such as 9092 are open only while this runs: kafka-lab serve':
-    '9092 같은 포트는 이 명령이 실행 중일 때만 열립니다: kafka-lab serve',
+  'Ports such as 9092 are open only while this runs: {0}': '9092 같은 포트는 이 명령이 실행 중일 때만 열립니다: {0}',
   'rm -rf does not reach the simulated disks. To empty them, stop all servers and run: {0}':
     'rm -rf로는 시뮬레이션된 디스크가 지워지지 않습니다. 비우려면 서버를 모두 종료한 뒤 실행하세요: {0}',
   'The speed figures come from a simulation, and say nothing about the speed of Kafka.':
@@ -41,8 +40,8 @@ export const windowsPathSentences = {
     '강의의 다운로드 다음 단계부터 따라 하거나, 다음과 같이 Kafka를 시작하세요:',
   "Kept your {0}. It differs from this release's file.":
     '기존 {0} 파일을 그대로 두었습니다. 이 버전의 파일과 내용이 다릅니다.',
-  '{0} may belong to another program, so it gets no log. See: kafka-lab log ID':
-    '{0} 폴더는 다른 프로그램의 것일 수 있어서 로그를 쓰지 않습니다. 로그 보기: kafka-lab log ID',
+  '{0} may belong to another program, so it gets no log. See: {1}':
+    '{0} 폴더는 다른 프로그램의 것일 수 있어서 로그를 쓰지 않습니다. 로그 보기: {1}',
   'Follow a book or a video course': '책이나 동영상 강의 따라 하기',
   "This command gives you Kafka's folders bin and config. It replaces your cluster with an empty one:":
     '다음 명령은 Kafka 배포판의 bin과 config 폴더를 만듭니다. 지금의 클러스터는 빈 클러스터로 바뀝니다:',

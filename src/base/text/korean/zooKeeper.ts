@@ -17,14 +17,14 @@ export const zooKeeperSentences = {
   'the broker exits unless ZooKeeper answers within {0} s: {1}':
     'ZooKeeper가 {0}초 안에 응답하지 않으면 브로커가 종료됩니다: {1}',
   'the brokers have lost ZooKeeper': '브로커와 ZooKeeper의 연결이 끊겼습니다',
-  'For a new cluster, kill all brokers and run kafka-server-start with empty log.dirs, or: kafka-lab reset':
-    '새 클러스터를 만들려면 모든 브로커를 강제 종료하고 빈 log.dirs로 kafka-server-start를 실행하세요. 또는: kafka-lab reset',
+  'For a new cluster, kill all brokers and run kafka-server-start with empty log.dirs, or: {0}':
+    '새 클러스터를 만들려면 모든 브로커를 강제 종료하고 빈 log.dirs로 kafka-server-start를 실행하세요. 또는: {0}',
   'it would begin a second cluster in the emptied ZooKeeper, and kafka-lab simulates only one.':
     '비어 있는 ZooKeeper에 두 번째 클러스터가 생기는데, kafka-lab은 클러스터를 하나만 시뮬레이션합니다.',
   'InconsistentClusterIdException: {0} has the id of the cluster that ZooKeeper has lost.':
     'InconsistentClusterIdException: {0}에 남아 있는 클러스터 ID가 ZooKeeper에서는 유실되었습니다.',
-  'Too few containers of ZooKeeper can start. Try: docker compose up -d':
-    '시작할 수 있는 ZooKeeper 컨테이너가 부족합니다. 다음을 실행해 보세요: docker compose up -d',
+  'Too few containers of ZooKeeper can start. Try: {0}':
+    '시작할 수 있는 ZooKeeper 컨테이너가 부족합니다. 다음을 실행해 보세요: {0}',
   'ZooKeeper has lost its data, so there is nothing to migrate':
     'ZooKeeper의 데이터가 유실되어 마이그레이션할 것이 없습니다',
   'The migration needs ZooKeeper. First run: {0}': '마이그레이션에는 ZooKeeper가 필요합니다. 먼저 실행하세요: {0}',

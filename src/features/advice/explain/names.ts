@@ -11,7 +11,7 @@ import { pathExists } from '../../../storage/store/clusterFile';
 import { currentActivity } from '../../common/activity/current';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { withOtherFolders } from '../../common/command/hints/noCluster';
-import { explainCommand } from '../../common/command/hints/suggestedCommand';
+import { explainCommand, suggested } from '../../common/command/hints/suggestedCommand';
 import { userLanguage } from '../../common/command/language';
 import { inEnglish } from '../../common/command/printing/claimData';
 import { scopeOfPartition } from '../../views/description/description';
@@ -78,7 +78,8 @@ function requireCluster(context: CliContext): void {
   if (pathExists(context.path)) return;
   throw new CliRefusal(
     withOtherFolders(context, [
-      'There is no cluster here. To explain an error of another cluster: kafka-lab explain --line "MESSAGE"',
+      'There is no cluster here. To explain an error of another cluster: {0}',
+      suggested`kafka-lab explain --line ${'ITS MESSAGE'}`,
     ]),
   );
 }

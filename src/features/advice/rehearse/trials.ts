@@ -1,4 +1,11 @@
-import { joinPhrases, nodePhrase, offeredCommand, offering, type Phrase } from '../../../base/text/phrase';
+import {
+  fixedCommand,
+  joinPhrases,
+  nodePhrase,
+  offeredCommand,
+  offering,
+  type Phrase,
+} from '../../../base/text/phrase';
 import { atOnce } from '../../../base/waiting';
 import { voters } from '../../../sim/cluster/kraft/quorum';
 import { killNode, startNode, stopNode } from '../../../sim/cluster/nodes';
@@ -192,7 +199,10 @@ export function restartBrokers(
   // Settle first, so that the effects of earlier failures are not counted for the restarts.
   session.settle();
   if (!session.read((view) => view.controller.quorum.hasMajority(view)))
-    throw new CliRefusal(['No controller is active, so a restarted broker cannot return. See: kafka-lab status']);
+    throw new CliRefusal([
+      'No controller is active, so a restarted broker cannot return. See: {0}',
+      fixedCommand`kafka-lab status`,
+    ]);
   const tracker = session.read((view) => new OutageTracker(view));
   const { faults, stoppedVoters, caughtUpIds, isAnyBehind } = session.read((view) => {
     const behindNow = new Set(ids.filter((id) => hasReplicaOutsideIsr(view, id)));

@@ -1,5 +1,5 @@
 import { printEnvelope } from '../../../base/text/envelope';
-import type { Phrase } from '../../../base/text/phrase';
+import { fixedCommand, type Phrase } from '../../../base/text/phrase';
 import { knowledgeOf } from '../../../sim/model/knowledge';
 import { isInternalTopic } from '../../../sim/model/topicNames';
 import { assumptionsText } from '../../../sim/story/knowledgeText';
@@ -72,7 +72,7 @@ export async function findAccident(context: CliContext, subject: Subject, option
   const { proofs, cells } = await findCells(context, subject, options);
   const cell = await proofs.prove(fewestOf(cells) ?? cells[0]!);
   const { doubt, proof } = cell;
-  if (doubt) throw new CliRefusal(['{0} See: kafka-lab status', doubt]);
+  if (doubt) throw new CliRefusal(['{0} See: {1}', doubt, fixedCommand`kafka-lab status`]);
   if (!proof) {
     const bound = Math.min(...cells.map(({ searchedUpTo }) => searchedUpTo));
     throw new CliRefusal(['The search found no such accident with up to {0} failures.', bound]);
@@ -93,7 +93,10 @@ export async function showTolerance(
   const hasOwnIds = !hasSettings || options.racks !== undefined;
   const hasCluster = pathExists(context.path);
   if (!hasSettings && name === undefined && !hasCluster)
-    throw new CliRefusal(['There is no cluster here. Ask about settings: kafka-lab tolerance --replication-factor 3']);
+    throw new CliRefusal([
+      'There is no cluster here. Ask about settings: {0}',
+      fixedCommand`kafka-lab tolerance --replication-factor 3`,
+    ]);
   const knowledge = hasSettings ? undefined : knowledgeOf(context.open().view);
   if (knowledge && requiredCount !== undefined)
     throw new CliRefusal([

@@ -25,7 +25,7 @@ export function debriefingParts(home: string): Omit<Activity, 'language' | 'isUn
       return latest?.finishedMs === null ? latest.id : undefined;
     },
     hidesCauses: true,
-    repairOf: (path) => ['{0} is damaged. End the drill: kafka-lab drill quit', path],
+    repairOf: (path) => ['{0} is damaged. End the drill: {1}', path, fixedCommand`kafka-lab drill quit`],
   };
 }
 
@@ -39,7 +39,7 @@ export function drillActivity(home: string): Activity {
     language: () => stored()?.language,
     // `drill finish` cannot be taken back, so no short word runs it.
     verbs: () => ({ goal: 'drill', hint: 'drill hint' }),
-    wayOn: () => ['A drill has no steps. After the repair: kafka-lab drill finish'],
+    wayOn: () => ['A drill has no steps. After the repair: {0}', fixedCommand`kafka-lab drill finish`],
     help: () => help,
     closedViews: {
       view: ['A drill is running. This view is closed until its end.'],
@@ -50,6 +50,10 @@ export function drillActivity(home: string): Activity {
       picture: 'drill',
     },
     recordsMoves: true,
-    leaveFirst: ['A drill is running. End it first: kafka-lab drill finish, or kafka-lab drill quit'],
+    leaveFirst: [
+      'A drill is running. End it first: {0}, or {1}',
+      fixedCommand`kafka-lab drill finish`,
+      fixedCommand`kafka-lab drill quit`,
+    ],
   };
 }

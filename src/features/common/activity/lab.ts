@@ -39,11 +39,11 @@ function repairOf(path: string, id: string, reachedSteps: readonly number[]): Me
   if (step === undefined) return ['{0} is damaged. Begin the step again: {1}', path, fixedCommand`kafka-lab lab reset`];
   const before = reachedSteps.findLast((each) => each < Number(step));
   return before === undefined
-    ? ['{0} is damaged. Repair it, or begin again: kafka-lab lab start {1} --again', path, id]
+    ? ['{0} is damaged. Repair it, or begin again: {1}', path, fixedCommand`kafka-lab lab start ${id} --again`]
     : [
-        '{0} is damaged. Make it again from the step before: kafka-lab lab goto {1}, then {2}',
+        '{0} is damaged. Make it again from the step before: {1}, then {2}',
         path,
-        before,
+        fixedCommand`kafka-lab lab goto ${before}`,
         fixedCommand`kafka-lab lab skip`,
       ];
 }

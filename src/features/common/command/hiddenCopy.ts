@@ -1,4 +1,4 @@
-import type { Phrase } from '../../../base/text/phrase';
+import { fixedCommand, type Phrase } from '../../../base/text/phrase';
 import { knowledgeOf } from '../../../sim/model/knowledge';
 import { baseHome, clusterFileIn } from '../../../storage/locations/clusterPaths';
 import { pathExists } from '../../../storage/store/clusterFile';
@@ -15,5 +15,5 @@ export function hiddenCopyText(context: CliContext): Phrase | undefined {
   if (!context.withCluster(ownFile, ({ view }) => knowledgeOf(view))) return undefined;
   const text: Phrase = ['This result is about the cluster of a lab or a link, and not about your imported cluster.'];
   const isInLab = currentActivity().labId !== undefined;
-  return isInLab ? ['{0} {1}', text, ['Back to your own cluster: kafka-lab lab quit']] : text;
+  return isInLab ? ['{0} {1}', text, ['Back to your own cluster: {0}', fixedCommand`kafka-lab lab quit`]] : text;
 }

@@ -1,7 +1,7 @@
 import { DeadlineReached } from '../../../base/deadline';
 import { LimitReached } from '../../../base/jvm/limit';
 import { cannotRun, type Problem, undone } from '../../../base/text/commandResult';
-import { type Message, type Phrase, phraseOf, type Translator } from '../../../base/text/phrase';
+import { fixedCommand, type Message, type Phrase, phraseOf, type Translator } from '../../../base/text/phrase';
 import { DiskFullError, NoClusterError } from '../../../host/files/fileErrors';
 import { interruptedExitCode, isSignalExitCode } from '../../../host/process/exitCodes';
 import { BrokenPipeError } from '../../../host/terminal/output';
@@ -29,7 +29,9 @@ export function reportFailure(error: unknown, streams: CommandStreams, translate
   streams.notes.report(problemOf(error));
   if (error instanceof NoClusterError && isTerminal(2)) {
     const isNamed = streams.invocation.environment.KAFKA_LAB_HOME;
-    const message = isNamed ? error.phrase : withWayBack(['There is no cluster here. Create one with: kafka-lab init']);
+    const message = isNamed
+      ? error.phrase
+      : withWayBack(['There is no cluster here. Create one with: {0}', fixedCommand`kafka-lab init`]);
     printOwnMessage(streams, translate(message));
     return 1;
   }

@@ -1,3 +1,4 @@
+import { fixedCommand } from '../../../base/text/phrase';
 import { shellQuote } from '../../../base/text/shell';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { makeScratchFolderFor } from '../../../host/files/scratchFolder';
@@ -26,7 +27,8 @@ const isInOwnShell = (invocation: Invocation): boolean => !currentHost().isInsta
 
 const unsupportedShell = (): CliRefusal =>
   new CliRefusal([
-    'env --clock needs sh, bash or zsh, and does not work on Windows. Run your script with: kafka-lab shell FILE',
+    'env --clock needs sh, bash or zsh, and does not work on Windows. Run your script with: {0}',
+    fixedCommand`kafka-lab shell FILE`,
   ]);
 
 /** `kafka-lab env --clock`. Only the shell that runs the lines knows its process, so they call kafka-lab again. */
@@ -62,8 +64,9 @@ export function printClockVariables(context: CliContext, shellId: number): void 
   else if (hasLiveClock(context))
     context.err(
       localized(context, [
-        'kafka-lab: the cluster in {0} stays live, so sleep takes real time. To change that: kafka-lab clock manual',
+        'kafka-lab: the cluster in {0} stays live, so sleep takes real time. To change that: {1}',
         context.home,
+        fixedCommand`kafka-lab clock manual`,
       ]),
     );
 }

@@ -7,7 +7,7 @@ import { errorCodes } from '../../../base/protocol/errors';
 import { MessageReader, MessageWriter } from '../../../base/protocol/messageBytes';
 import type { Request, Response } from '../../../base/protocol/messages';
 import type { Address } from '../../../base/protocol/network';
-import { type Message, PhraseError, verbatim } from '../../../base/text/phrase';
+import { fixedCommand, type Message, PhraseError, verbatim } from '../../../base/text/phrase';
 import { loadKafkaLibrary } from '../../../host/node/sockets';
 import { stopwatchMs } from '../../../host/process/wallClock';
 import { messages } from './messages';
@@ -65,7 +65,8 @@ export class ConnectionError extends PhraseError {
 
 /** Advice for a user whose cluster cannot be read directly. */
 export const savedOutputAdvice: Message = [
-  "Save the output of Kafka's own tools and import that: kafka-lab init --like topics.txt",
+  "Save the output of Kafka's own tools and import that: {0}",
+  fixedCommand`kafka-lab init --like topics.txt`,
 ];
 
 /**

@@ -24,9 +24,10 @@ const exceptions: readonly string[] = ['lab list', 'lab hand-in', 'lab quit'];
 export function refuseIfClosedByExam(names: readonly string[]): void {
   if (!isClosedByExam(names)) return;
   throw new CliRefusal([
-    "{0} is closed during an exam's questions. Go on with: {1}. To end it: kafka-lab exam hand-in",
+    "{0} is closed during an exam's questions. Go on with: {1}. To end it: {2}",
     ['kafka-lab', ...names].join(' '),
     fixedCommand`kafka-lab exam`,
+    fixedCommand`kafka-lab exam hand-in`,
   ]);
 }
 

@@ -1,6 +1,6 @@
 import { parse } from 'yaml';
 import { languageCodes, type Texts } from '../../../base/text/language';
-import { type Message, PhraseError, phraseOf } from '../../../base/text/phrase';
+import { fixedCommand, type Message, PhraseError, phraseOf } from '../../../base/text/phrase';
 import { fileSystem } from '../../../host/host';
 import { dirname, join } from '../../../host/paths';
 import { absolutePath } from '../../../host/process/commandState';
@@ -38,7 +38,11 @@ export function bundledExamFile(packageFolder: string, id: string): string | und
 export function readExam(packageFolder: string, name: string): Exam {
   const path = bundledExamFile(packageFolder, name) ?? name;
   if (!fileSystem().exists(absolutePath(path)))
-    throw new CliRefusal(['There is no exam {0}. Name a file, or try: kafka-lab exam start example', name]);
+    throw new CliRefusal([
+      'There is no exam {0}. Name a file, or try: {1}',
+      name,
+      fixedCommand`kafka-lab exam start example`,
+    ]);
   const text = readLabText(path);
   return withPlace(path, () => {
     const { id, title, taskReaders } = readExamHead(packageFolder, path, text);
@@ -101,7 +105,8 @@ class TaskReader {
     if (name.endsWith('.md')) return DrillCatalog.ofFile(this.packageFolder, join(this.folder, name));
     const catalog = new DrillCatalog(this.packageFolder);
     const file = catalog.find(name);
-    if (!file) throw new CliRefusal(['There is no drill {0}. See the drills: kafka-lab drill list', name]);
+    if (!file)
+      throw new CliRefusal(['There is no drill {0}. See the drills: {1}', name, fixedCommand`kafka-lab drill list`]);
     return { catalog, file };
   }
 
@@ -141,7 +146,8 @@ class TaskReader {
   private findLab(name: string): LabFile {
     const path = name.endsWith('.md') ? join(this.folder, name) : this.bundledLab(name);
     const lab = path === undefined ? undefined : readLab(readLabText(path)).lab;
-    if (path === undefined || !lab) throw new CliRefusal(['{0} is not a lab. See the labs: kafka-lab lab list', name]);
+    if (path === undefined || !lab)
+      throw new CliRefusal(['{0} is not a lab. See the labs: {1}', name, fixedCommand`kafka-lab lab list`]);
     return { path, lab };
   }
 

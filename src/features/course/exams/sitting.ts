@@ -1,6 +1,7 @@
 import { array, boolean, literal, number, object, optional, string, variant } from 'valibot';
 import { wholeNumber } from '../../../base/schemas';
 import { type Texts, textIn } from '../../../base/text/language';
+import { fixedCommand } from '../../../base/text/phrase';
 import { ClusterFileError, withFileErrors } from '../../../host/files/fileErrors';
 import { replaceText } from '../../../host/files/wholeText';
 import { unseededRandom } from '../../../host/process/commandState';
@@ -89,9 +90,17 @@ export function inLanguage(sitting: Sitting, language: string): Sitting {
 /** @throws CliRefusal if no exam was started, ClusterFileError if its file is damaged */
 export function loadSitting(home: string): Sitting {
   if (!hasSitting(home))
-    throw new CliRefusal(['No exam was started in this folder. Start one: kafka-lab exam start FILE']);
+    throw new CliRefusal([
+      'No exam was started in this folder. Start one: {0}',
+      fixedCommand`kafka-lab exam start FILE`,
+    ]);
   const { path, state: sitting } = storedSitting(home);
-  if (!sitting) throw new ClusterFileError(['{0} is damaged. Begin again: kafka-lab exam start FILE --again', path]);
+  if (!sitting)
+    throw new ClusterFileError([
+      '{0} is damaged. Begin again: {1}',
+      path,
+      fixedCommand`kafka-lab exam start FILE --again`,
+    ]);
   const tasks = sitting.tasks.map((task) => (task.kind === 'drill' ? { ...task, path: presentPathOf(task) } : task));
   return { ...sitting, tasks };
 }

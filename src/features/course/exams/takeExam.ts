@@ -58,7 +58,10 @@ export function startExam(context: CliContext, name: string, options: StartOptio
   saveSitting(home, { ...newSitting({ ...exam, tasks }, language), ...(earlier.length > 0 && { earlier }) });
   if (earlier.length > 0)
     context.err(
-      translatorFor(language)(['Your finished exams are kept. This hands in all: kafka-lab lab hand-in --all']),
+      translatorFor(language)([
+        'Your finished exams are kept. This hands in all: {0}',
+        fixedCommand`kafka-lab lab hand-in --all`,
+      ]),
     );
   return showTask(context, options);
 }
@@ -98,7 +101,11 @@ export async function showTask(context: CliContext, { format }: FormatOption): P
   if (isInGuide) setActiveLab(context.home, undefined);
   if (format === 'json') return printJson(context, sitting, drill);
   const printer = await DrillPrinter.create(context, language);
-  if (!task) return printer.lines(['That was the last task. Hand the exam in: kafka-lab exam hand-in --name NAME']);
+  if (!task)
+    return printer.lines([
+      'That was the last task. Hand the exam in: {0}',
+      fixedCommand`kafka-lab exam hand-in --name NAME`,
+    ]);
   printer.lines(
     printer.paint.heading(printer.translate(['{0}: task {1} of {2}', title, current + 1, tasks.length])),
     '',
@@ -157,7 +164,8 @@ export function nextTask(context: CliContext, options: NextOptions): Promise<voi
     ]);
   if (task.kind === 'drill' && !record?.state.diagnoses.length && !options.skip)
     throw new CliRefusal([
-      'Name the cause first: kafka-lab drill diagnose CAUSE:WHERE. To go on without it, add --skip',
+      'Name the cause first: {0}. To go on without it, add --skip',
+      fixedCommand`kafka-lab drill diagnose CAUSE:WHERE`,
     ]);
   if (task.kind === 'drill' && record) {
     task.moves = record.moves;
@@ -191,5 +199,9 @@ function leaveDrill(home: string): void {
 }
 
 function otherDrillRuns(): CliRefusal {
-  return new CliRefusal(['A drill is running. End it first: kafka-lab drill finish, or kafka-lab drill quit']);
+  return new CliRefusal([
+    'A drill is running. End it first: {0}, or {1}',
+    fixedCommand`kafka-lab drill finish`,
+    fixedCommand`kafka-lab drill quit`,
+  ]);
 }

@@ -50,7 +50,14 @@ function waitingWork(context: CliContext): readonly Message[] {
 function waitingPractice(context: CliContext): readonly Message[] {
   const { round } = readPractice(context.home);
   if (round)
-    return [['Exercise {0} of {1} is waiting. Go on: kafka-lab practice', round.position + 1, round.items.length]];
+    return [
+      [
+        'Exercise {0} of {1} is waiting. Go on: {2}',
+        round.position + 1,
+        round.items.length,
+        fixedCommand`kafka-lab practice`,
+      ],
+    ];
   const count = dueExerciseCount(context);
-  return count > 0 ? [['Exercises that are due: {0}. Repeat them: kafka-lab practice', count]] : [];
+  return count > 0 ? [['Exercises that are due: {0}. Repeat them: {1}', count, fixedCommand`kafka-lab practice`]] : [];
 }

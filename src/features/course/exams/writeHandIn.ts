@@ -1,7 +1,7 @@
 import { compareTexts } from '../../../base/compareTexts';
 import { thisRelease } from '../../../base/oldEffects';
 import { translatorFor } from '../../../base/text/language';
-import type { Message } from '../../../base/text/phrase';
+import { fixedCommand, type Message } from '../../../base/text/phrase';
 import type { CallReader } from '../../../base/typedCall';
 import { startedLabIds } from '../../../storage/locations/clusterPaths';
 import { hasSitting } from '../../../storage/locations/drillFolder';
@@ -43,9 +43,15 @@ export async function handInExam(context: CliContext, options: HandInOptions): P
 export async function handInDrill(context: CliContext, options: HandInOptions): Promise<void> {
   const played = lastFinishedDrill(context.home);
   if (!isPlayedDrill(played) && hasSitting(context.home) && drillOf(context, loadSitting(context.home)))
-    throw new CliRefusal(['This drill belongs to an exam. Hand in the whole exam: kafka-lab exam hand-in']);
+    throw new CliRefusal([
+      'This drill belongs to an exam. Hand in the whole exam: {0}',
+      fixedCommand`kafka-lab exam hand-in`,
+    ]);
   if (!isPlayedDrill(played))
-    throw new CliRefusal(['No drill was finished in this folder. End one first: kafka-lab drill finish']);
+    throw new CliRefusal([
+      'No drill was finished in this folder. End one first: {0}',
+      fixedCommand`kafka-lab drill finish`,
+    ]);
   const data = drillHandIn(played, await learnerName(context, options), context.readCall);
   const subject = `drill-${String(played.number)}-seed-${data.seed}-level-${data.level}`;
   const file = writeHandIn(context, replayedKinds.drill, data, subject, options.out);

@@ -1,6 +1,6 @@
 import { wrapLine } from '../../../base/text/columns';
 import { printEnvelope } from '../../../base/text/envelope';
-import type { Message } from '../../../base/text/phrase';
+import { fixedCommand, type Message } from '../../../base/text/phrase';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { currentHost } from '../../../host/host';
 import { dirname } from '../../../host/paths';
@@ -38,7 +38,8 @@ export async function learn(
   openPrompt: OpenPrompt,
 ): Promise<void> {
   const isForPerson = context.isInteractive && format !== 'json';
-  if (menu && !isForPerson) throw new CliRefusal(['The menu needs a terminal. List the labs: kafka-lab lab list']);
+  if (menu && !isForPerson)
+    throw new CliRefusal(['The menu needs a terminal. List the labs: {0}', fixedCommand`kafka-lab lab list`]);
   const { environment } = context.invocation;
   // An open prompt keeps its folder.
   const isHomeGiven = !!environment.KAFKA_LAB_HOME || !canOfferShell();
@@ -62,7 +63,7 @@ export async function learn(
   try {
     await openPrompt(new CourseGuide(context, menu));
   } finally {
-    printWrapped(context, ['To go on later, in any folder: kafka-lab learn']);
+    printWrapped(context, ['To go on later, in any folder: {0}', fixedCommand`kafka-lab learn`]);
     if (needsPath) context.out(localized(context, ['If your shell does not find it: {0}', pathCommand(context)]));
   }
 }

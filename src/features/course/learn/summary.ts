@@ -1,4 +1,4 @@
-import type { Message, Translator } from '../../../base/text/phrase';
+import { fixedCommand, type Message, type Translator } from '../../../base/text/phrase';
 import { suggested } from '../../common/command/hints/suggestedCommand';
 import type { ListedLab } from '../labs/catalog/listedLab';
 import { anyDrill, type CoursePlan, firstDrillOffer, nameOf, progressSentences } from './coursePlan';
@@ -45,9 +45,13 @@ function missed({ progress }: CoursePlan, core: readonly ListedLab[]): readonly 
     lines.push(['Labs with skipped steps: {0}. Repeat one: `{1}`', withSkips.join(', '), again]);
   }
   if (wrongAnswers.length > 0)
-    lines.push(['Wrong answers: {0}. Review them: `kafka-lab lab review`', wrongAnswers.length]);
+    lines.push(['Wrong answers: {0}. Review them: `{1}`', wrongAnswers.length, fixedCommand`kafka-lab lab review`]);
   if (progress.exercisesUnplayed > 0)
-    lines.push(['Exercises not played: {0}. Choose them in `kafka-lab learn --menu`', progress.exercisesUnplayed]);
+    lines.push([
+      'Exercises not played: {0}. Choose them in `{1}`',
+      progress.exercisesUnplayed,
+      fixedCommand`kafka-lab learn --menu`,
+    ]);
   return lines;
 }
 
@@ -59,8 +63,8 @@ function waysOn({ progress }: CoursePlan): readonly Message[] {
       ['A real cluster has no `kafka-lab` and no undo.'],
       ['Use `kafka-server-stop`, `kafka-server-start`, `kafka-console-producer` and the logs there.'],
     ],
-    ['One page to take to work: `kafka-lab learn --real-cluster`'],
+    ['One page to take to work: `{0}`', fixedCommand`kafka-lab learn --real-cluster`],
     ['An incident with a hidden cause: `{0}`', drill],
-    ['The other labs: `kafka-lab lab list`'],
+    ['The other labs: `{0}`', fixedCommand`kafka-lab lab list`],
   ];
 }

@@ -1,5 +1,5 @@
 import { translatorFor } from '../../../base/text/language';
-import type { Message } from '../../../base/text/phrase';
+import { fixedCommand, type Message } from '../../../base/text/phrase';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { currentHost } from '../../../host/host';
 import { dirname } from '../../../host/paths';
@@ -17,7 +17,7 @@ export function courseElsewhere(): Message | undefined {
   if (ambientVariable('KAFKA_LAB_HOME') || !currentHost().isInstalled) return undefined;
   const home = learnerHome();
   if (home === unlessFailed(baseHome) || workTimeIn(home) === 0) return undefined;
-  return ['Your course is in {0}. Go on with it: kafka-lab learn', dirname(home)];
+  return ['Your course is in {0}. Go on with it: {1}', dirname(home), fixedCommand`kafka-lab learn`];
 }
 
 const beginningCommand = /^(?:lab|practice|drill|exam)(?: (?:start|list|review|status|check))?$/;
@@ -36,8 +36,11 @@ export function hintAtOtherWork(context: CliContext): void {
   if (!showsHints(context.streams) || !currentHost().isInstalled) return;
   if (ambientVariable('KAFKA_LAB_HOME') && !isAtCoursePrompt()) return;
   for (const home of homesWithWork().filter((each) => each !== baseHome())) {
-    const sentence =
-      'your work in {0} is not included. To hand it in, open a terminal there and run: kafka-lab lab hand-in --all';
-    printHintLine(context.streams, localized(context, [sentence, dirname(home)]));
+    const note = localized(context, [
+      'your work in {0} is not included. To hand it in, open a terminal there and run: {1}',
+      dirname(home),
+      fixedCommand`kafka-lab lab hand-in --all`,
+    ]);
+    printHintLine(context.streams, note);
   }
 }

@@ -2,7 +2,7 @@ import { utf8Length } from '../../../base/bytes';
 import { thisRelease, unnamedReleases } from '../../../base/oldEffects';
 import { isPayloadFile } from '../../../base/secrets/storedFiles';
 import { isZooKeeperShell } from '../../../base/secrets/storedWords';
-import type { Message } from '../../../base/text/phrase';
+import { fixedCommand, type Message } from '../../../base/text/phrase';
 import { knowledgeOf } from '../../../sim/model/knowledge';
 import { parseStoredPlan } from '../../../storage/files/createCluster';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
@@ -27,7 +27,11 @@ import { type ClusterDigests, digestsOf, TooMuchWork, withRebuiltCluster } from 
 /** The cluster exists, but only an export can carry it. */
 export class NoLinkPossible extends CliRefusal {
   constructor(readonly reason: Message) {
-    super(['No link can hold this cluster: {0}. Send a file instead: kafka-lab export cluster.klab', reason]);
+    super([
+      'No link can hold this cluster: {0}. Send a file instead: {1}',
+      reason,
+      fixedCommand`kafka-lab export cluster.klab`,
+    ]);
   }
 }
 

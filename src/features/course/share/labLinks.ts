@@ -1,4 +1,5 @@
 import type { ProfileId } from '../../../base/profiles/profile';
+import { fixedCommand } from '../../../base/text/phrase';
 import { progressOfLab } from '../../../storage/files/labProgress';
 import { activeLab } from '../../../storage/locations/clusterPaths';
 import { drillLabId } from '../../../storage/locations/drillFolder';
@@ -21,7 +22,8 @@ export function labLink(
   const progress =
     activeId === undefined || activeId === drillLabId ? undefined : progressOfLab(context.home, activeId);
   const wanted = name ?? progress?.id;
-  if (wanted === undefined) throw new CliRefusal(['No lab is active. Name one: kafka-lab share --lab 1']);
+  if (wanted === undefined)
+    throw new CliRefusal(['No lab is active. Name one: {0}', fixedCommand`kafka-lab share --lab 1`]);
   const file = bundledLab(context.packageFolder, wanted);
   if (!file) throw new CliRefusal(['A link can name only a built-in lab, and {0} is none. Send its file', wanted]);
   const { id, variants } = file.lab.frontMatter;

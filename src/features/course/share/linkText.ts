@@ -1,6 +1,7 @@
 import { toBytes, toText } from '../../../base/bytes';
 import { gunzip, gzip } from '../../../base/gzip';
 import { currentPlatform } from '../../../base/platform';
+import { fixedCommand } from '../../../base/text/phrase';
 import { CliRefusal } from '../../common/command/context';
 import { type Link, linkFormat, linkLimits } from './link';
 import { invalidLink, linkFromJson, linkToJson } from './linkJson';
@@ -92,9 +93,10 @@ function refusalOf(words: readonly string[]): CliRefusal {
     return new CliRefusal(['This is not a link of kafka-lab. A link has #kl1x in it']);
   if (first !== undefined && first.length > linkLimits.characters)
     return new CliRefusal([
-      'The link has {0} characters, and the limit is {1}. Ask for a file from: kafka-lab export',
+      'The link has {0} characters, and the limit is {1}. Ask for a file from: {2}',
       first.length,
       linkLimits.characters,
+      fixedCommand`kafka-lab export`,
     ]);
   return new CliRefusal(['The link is cut off or was changed. Copy the whole link, or ask for it again']);
 }

@@ -1,3 +1,4 @@
+import { fixedCommand } from '../../../base/text/phrase';
 import { userText } from '../../../base/text/userText';
 import {
   activeLink,
@@ -77,14 +78,17 @@ function returnTo(context: CliContext, base: string, name: string): void {
 
 function printWayBack(context: CliContext, name: string): void {
   printWrapped(context, ['Return to your own work: {0}', 'kafka-lab open --back']);
-  printWrapped(context, ['Come here again later: kafka-lab open {0}', name]);
+  printWrapped(context, ['Come here again later: {0}', suggested`kafka-lab open ${name}`]);
 }
 
 function goBack(context: CliContext, base: string): void {
   const name = activeLink(base);
   if (name === undefined) return printWrapped(context, ['No link is open. Commands use your own work.']);
   setActiveLink(base, undefined);
-  printWrapped(context, ['Commands use your own work again. Return to the link: kafka-lab open {0}', name]);
+  printWrapped(context, [
+    'Commands use your own work again. Return to the link: {0}',
+    suggested`kafka-lab open ${name}`,
+  ]);
 }
 
 function listPlaces(context: CliContext, base: string): void {
@@ -105,5 +109,5 @@ function deletePlace(context: CliContext, base: string, name: string): void {
 
 function requirePlace(base: string, name: string): string {
   if (openedLinkNames(base).includes(name)) return name;
-  throw new CliRefusal(['There is no opened link {0}. See them with: kafka-lab open', name]);
+  throw new CliRefusal(['There is no opened link {0}. See them with: {1}', name, fixedCommand`kafka-lab open`]);
 }

@@ -1,6 +1,6 @@
 import { thisRelease } from '../../../base/oldEffects';
 import type { ProfileId } from '../../../base/profiles/profile';
-import type { Message } from '../../../base/text/phrase';
+import { fixedCommand, type Message } from '../../../base/text/phrase';
 import type { Invocation } from '../../../host/interfaces/processes';
 import { activeLab } from '../../../storage/locations/clusterPaths';
 import { drillLabId } from '../../../storage/locations/drillFolder';
@@ -30,7 +30,10 @@ export async function share(context: CliContext, options: ShareOptions, drills: 
   const { fragment, notes, warning } = await makeLink(context, options, drills);
   if (warning) context.err(localized(context, warning));
   context.out(`${site ?? pageFileName}#${fragment}`);
-  const usage: Message = ['To open it, paste it into the page kafka-lab.html, or run: kafka-lab open LINK'];
+  const usage: Message = [
+    'To open it, paste it into the page kafka-lab.html, or run: {0}',
+    fixedCommand`kafka-lab open LINK`,
+  ];
   const others = notes.filter((note) => note !== warning);
   for (const note of site === undefined ? [usage, ...others] : others) context.err(localized(context, note));
 }

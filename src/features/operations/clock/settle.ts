@@ -1,5 +1,6 @@
 import { durationPhrase } from '../../../base/text/durations';
 import { loadPaint } from '../../../base/text/paint';
+import { fixedCommand, type Phrase } from '../../../base/text/phrase';
 import { runWaiting } from '../../../base/waiting';
 import { zooKeeperNotes } from '../../../sim/story/zooKeeperFailure';
 import type { ClusterSession } from '../../../storage/sessions/clusterSession';
@@ -54,19 +55,15 @@ async function printWhatHappened(
     (view) => [view.nowMs - startMs, view.events.groupedSince(firstOffset, translate)] as const,
   );
   const hasMore = groups.length > maxEvents;
-  context.err(
-    translate(
-      // A live clock moves a little while the command runs.
-      groups.length === 0 && movedMs < 500
-        ? ['There was nothing to wait for.']
-        : [
-            hasMore
-              ? 'The clock moved by {0}. These are the last events. See all: kafka-lab events'
-              : 'The clock moved by {0}.',
-            durationPhrase(movedMs),
-          ],
-    ),
-  );
+  const moved: Phrase = hasMore
+    ? [
+        'The clock moved by {0}. These are the last events. See all: {1}',
+        durationPhrase(movedMs),
+        fixedCommand`kafka-lab events`,
+      ]
+    : ['The clock moved by {0}.', durationPhrase(movedMs)];
+  // A live clock moves a little while the command runs.
+  context.err(translate(groups.length === 0 && movedMs < 500 ? ['There was nothing to wait for.'] : moved));
   const events = groups.slice(-maxEvents).map((group) => eventOverview(group, translate));
   for (const line of eventLines(events, canvas)) context.err(line);
   for (const note of session.read(zooKeeperNotes)) context.err(translate(note));

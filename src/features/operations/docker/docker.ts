@@ -1,4 +1,5 @@
 import { cannotRun, undone } from '../../../base/text/commandResult';
+import { fixedCommand } from '../../../base/text/phrase';
 import { UnknownEncoding } from '../../../base/text/unknownEncoding';
 import { notFoundExitCode } from '../../../host/process/exitCodes';
 import { projectOf } from '../../../sim/model/containers';
@@ -85,7 +86,10 @@ const [dockerVersion, composeVersion] = ['28.0.0, build kafka-lab', 'v2.40.0-kaf
 export async function runDocker(context: DockerContext, argv: readonly string[] | undefined): Promise<number> {
   const project = context.withCluster(context.path, (session) => session.read(projectOf));
   if (!project) {
-    const message = ['docker and sudo exist only for a cluster from: kafka-lab init --compose FILE'] as const;
+    const message = [
+      'docker and sudo exist only for a cluster from: {0}',
+      fixedCommand`kafka-lab init --compose FILE`,
+    ] as const;
     context.reportProblem(
       cannotRun(message, argv ? adviceForSetUp('kafka-lab init --compose docker-compose.yml') : standInAdvice('sudo')),
     );

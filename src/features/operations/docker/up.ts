@@ -1,5 +1,6 @@
 import { uuidText } from '../../../base/jvm/uuid';
 import { hasOldEffect } from '../../../base/oldEffects';
+import { fixedCommand } from '../../../base/text/phrase';
 import { atOnce, runWaiting, type Waiting } from '../../../base/waiting';
 import { foldersWithData } from '../../../sim/cluster/containers/volumes';
 import { atLine, findingText, isRefusal } from '../../../sim/model/composeFile';
@@ -108,8 +109,9 @@ function hintAtKeptFolders({ context, project }: DockerCall, chosen: readonly Co
   });
   if (folders.length === 0) return;
   const hint = [
-    'The simulated data in {0} are back, even if you have removed the real folder. To delete them: kafka-lab reset',
+    'The simulated data in {0} are back, even if you have removed the real folder. To delete them: {1}',
     [...new Set(folders)].join(', '),
+    fixedCommand`kafka-lab reset`,
   ] as const;
   printHintLine(context.streams, localized(context, hint));
 }

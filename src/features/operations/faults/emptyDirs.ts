@@ -6,6 +6,7 @@ import { isZooKeeperAt, zooKeeperPort } from '../../../sim/model/ports';
 import type { ClusterView } from '../../../sim/model/turn';
 import { hasCurrentDataDir, removeDirs } from '../../common/command/cluster/removeDirs';
 import { type CliContext, CliRefusal, CliUsageError, causeOf } from '../../common/command/context';
+import { suggested } from '../../common/command/hints/suggestedCommand';
 import { localized } from '../../common/command/language';
 import { simulatedDirs } from '../../common/command/scripts/simulatedDirs';
 
@@ -32,9 +33,9 @@ function chooseDirs(
     const dir = dirs.find((each) => namesBelow(each.path, path));
     if (dir && !removed.includes(dir))
       throw new CliRefusal([
-        'Only a whole simulated directory can be removed, not {0}. Remove all of it: kafka-lab fault lose-disk {1}',
+        'Only a whole simulated directory can be removed, not {0}. Remove all of it: {1}',
         path,
-        dir.path,
+        suggested`kafka-lab fault lose-disk ${dir.path}`,
       ]);
   }
   if (isZooKeeperAt(view, zooKeeperPort) && hasCurrentDataDir(view, removed))

@@ -1,4 +1,5 @@
 import { toBytes } from '../../../base/bytes';
+import { fixedCommand } from '../../../base/text/phrase';
 import { runWaiting } from '../../../base/waiting';
 import { readTextIfReadable } from '../../../host/files/wholeText';
 import { removeBroker } from '../../../sim/cluster/membership';
@@ -78,12 +79,11 @@ export function addNewController(context: CliContext): void {
 export function printNodeConfig(context: CliContext, role: Role, id: number): void {
   const node = context.open().read((view) => view.node(id));
   if (!node || !(role === 'broker' ? isBroker : isController)(node))
-    throw new CliRefusal([
+    throw new CliRefusal(
       role === 'broker'
-        ? 'There is no broker {0}. See: kafka-lab broker list'
-        : 'There is no controller {0}. See: kafka-lab controller list',
-      id,
-    ]);
+        ? ['There is no broker {0}. See: {1}', id, fixedCommand`kafka-lab broker list`]
+        : ['There is no controller {0}. See: {1}', id, fixedCommand`kafka-lab controller list`],
+    );
   for (const [name, value] of Object.entries(node.properties)) context.out(`${name}=${value}`);
 }
 

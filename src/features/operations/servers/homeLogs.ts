@@ -1,4 +1,5 @@
 import { isStrayFile } from '../../../base/strayFiles';
+import { fixedCommand } from '../../../base/text/phrase';
 import { whyNotWritten } from '../../../host/files/fileErrors';
 import { fileSystem } from '../../../host/host';
 import type { SystemError } from '../../../host/interfaces/files';
@@ -100,7 +101,11 @@ function inLogFolder(script: LogWriter, write: (folder: string) => void): boolea
   try {
     const hasOtherLogs = fileSystem().exists(folder) && !fileSystem().exists(marker) && !isEmpty(folder);
     if (hasOtherLogs || realKafkaJarIn(home) !== undefined) {
-      printHint(script, ['{0} may belong to another program, so it gets no log. See: kafka-lab log ID', folder]);
+      printHint(script, [
+        '{0} may belong to another program, so it gets no log. See: {1}',
+        folder,
+        fixedCommand`kafka-lab log ID`,
+      ]);
       return false;
     }
     makeFolder(folder);

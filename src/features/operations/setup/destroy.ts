@@ -1,4 +1,4 @@
-import { countPhrase, type Phrase } from '../../../base/text/phrase';
+import { countPhrase, fixedCommand, type Phrase } from '../../../base/text/phrase';
 import { withFileErrors } from '../../../host/files/fileErrors';
 import { dirname, join } from '../../../host/paths';
 import { removeCluster, removeEmptyHome, requireRemovable } from '../../../storage/files/removeCluster';
@@ -17,7 +17,10 @@ import { linkFolderName, removeLinks } from '../../common/commandsOnPath/links';
 export async function destroyCluster(context: CliContext, options: { yes?: boolean }): Promise<void> {
   const { path, home } = context; // The cluster's file, and the folder of the user's own cluster (.kafka-lab).
   if (activityIn(home).clusterId !== undefined)
-    throw new CliRefusal(['A lab is active and needs its cluster. Leave the lab first: kafka-lab lab quit']);
+    throw new CliRefusal([
+      'A lab is active and needs its cluster. Leave the lab first: {0}',
+      fixedCommand`kafka-lab lab quit`,
+    ]);
   requireRemovable(path);
   requireLocalCluster(context);
   const snapshotCount = snapshotsOf(path).length;
@@ -25,7 +28,11 @@ export async function destroyCluster(context: CliContext, options: { yes?: boole
     snapshotCount === 0 ? path : ['{0} with its {1}', path, countPhrase(snapshotCount, 'snapshot')];
   if (!options.yes) {
     if (!context.isInteractive)
-      throw new CliRefusal(['This deletes {0} permanently. To confirm: kafka-lab destroy --yes', description]);
+      throw new CliRefusal([
+        'This deletes {0} permanently. To confirm: {1}',
+        description,
+        fixedCommand`kafka-lab destroy --yes`,
+      ]);
     if (!(await confirm(context, ['Delete {0} permanently?', description])))
       throw new CliRefusal(['Nothing was deleted.']);
   }

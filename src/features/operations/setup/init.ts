@@ -3,7 +3,7 @@ import { isReadByBroker } from '../../../base/profiles/configs/pluginConfigs';
 import type { HomeLayout } from '../../../base/profiles/homeLayouts';
 import type { Profile, ProfileId } from '../../../base/profiles/profile';
 import { modeNames, profiles } from '../../../base/profiles/profiles';
-import { countPhrase, type Phrase } from '../../../base/text/phrase';
+import { countPhrase, fixedCommand, type Phrase } from '../../../base/text/phrase';
 import { unseededRandom } from '../../../host/process/commandState';
 import { checkServerProperties } from '../../../sim/cluster/configs/checkServerProperties';
 import { controllerOf } from '../../../sim/cluster/controllers';
@@ -196,7 +196,11 @@ function init(context: CliContext, path: string, options: InitOptions, toCopy?: 
   ]);
   for (const line of copy?.report() ?? []) printWrapped(context, line);
   if (!copy) printFirstTopic(context, path, brokerCount);
-  printWrapped(context, ['Look at it: kafka-lab status    Take the course: kafka-lab learn']);
+  printWrapped(context, [
+    'Look at it: {0}    Take the course: {1}',
+    fixedCommand`kafka-lab status`,
+    fixedCommand`kafka-lab learn`,
+  ]);
 }
 
 const usualReplicas = 3;

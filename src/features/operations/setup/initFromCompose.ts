@@ -1,5 +1,5 @@
 import { modeNames, profiles } from '../../../base/profiles/profiles';
-import { countPhrase, type Phrase } from '../../../base/text/phrase';
+import { countPhrase, fixedCommand, type Phrase } from '../../../base/text/phrase';
 import {
   atLine,
   composeMigrationMessage,
@@ -81,8 +81,12 @@ export async function initFromCompose(
   for (const problem of [...refusals, ...exits, ...blocked, ...missingTopics]) context.err(localized(context, problem));
   if (quiet) return;
   // The page's terminal is the shell, and it has no real Docker.
-  if (isBesideGuide(context)) return printWrapped(context, ['Look at it: docker compose ps']);
-  printWrapped(context, ['Look at it: kafka-lab status    Use docker exec and docker compose in: kafka-lab shell']);
+  if (isBesideGuide(context)) return printWrapped(context, ['Look at it: {0}', fixedCommand`docker compose ps`]);
+  printWrapped(context, [
+    'Look at it: {0}    Use docker exec and docker compose in: {1}',
+    fixedCommand`kafka-lab status`,
+    fixedCommand`kafka-lab shell`,
+  ]);
   context.flush();
   const keys = findings.filter(({ kind }) => kind === 'not-simulated').map(({ name }) => name);
   if (keys.length > 0)

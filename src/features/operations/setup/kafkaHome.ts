@@ -2,6 +2,7 @@ import { configFiles, firstCommands } from '../../../base/profiles/configFiles';
 import { type HomeLayout, homeLayouts } from '../../../base/profiles/homeLayouts';
 import type { Profile } from '../../../base/profiles/profile';
 import { modeNames, profiles } from '../../../base/profiles/profiles';
+import { fixedCommand } from '../../../base/text/phrase';
 import { ClusterFileError, DiskFullError, withFileErrors } from '../../../host/files/fileErrors';
 import { replaceText } from '../../../host/files/wholeText';
 import { currentHost, fileSystem } from '../../../host/host';
@@ -98,5 +99,5 @@ export function printKafkaHome(context: CliContext, profile: Profile, layout: Ho
     context.out(`  ${line}`);
   }
   if (currentHost().isInstalled)
-    printWrapped(context, ['Ports such as 9092 are open only while this runs: kafka-lab serve']);
+    printWrapped(context, ['Ports such as 9092 are open only while this runs: {0}', fixedCommand`kafka-lab serve`]);
 }

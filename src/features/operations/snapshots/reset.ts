@@ -1,3 +1,4 @@
+import { fixedCommand } from '../../../base/text/phrase';
 import { resetCluster } from '../../../storage/files/resetCluster';
 import { requireCluster } from '../../../storage/store/clusterFile';
 import { renewMarkers } from '../../common/command/cluster/markedDirs';
@@ -13,8 +14,9 @@ export async function resetToStart(context: CliContext, { yes }: { readonly yes?
     requireCluster(path);
     if (!context.isInteractive)
       throw new CliRefusal([
-        'This discards all changes to {0} since init or import. To confirm: kafka-lab reset --yes',
+        'This discards all changes to {0} since init or import. To confirm: {1}',
         path,
+        fixedCommand`kafka-lab reset --yes`,
       ]);
     if (!(await confirm(context, ['Reset {0} to its initial state?', path])))
       throw new CliRefusal(['Nothing was changed.']);

@@ -1,5 +1,5 @@
 import { printEnvelope } from '../../../base/text/envelope';
-import type { Phrase } from '../../../base/text/phrase';
+import { fixedCommand, type Phrase } from '../../../base/text/phrase';
 import { shellText } from '../../../base/text/shell';
 import { tableLines } from '../../../base/text/table';
 import { timeText } from '../../../base/text/timeText';
@@ -36,7 +36,13 @@ export function takeSnapshot(context: CliContext, name: string, { force }: { rea
     throw new CliRefusal(['Snapshot {0} already exists. Replace it with: {1}', existing.name, forceCommand]);
   // The last argument is the command to suggest if the snapshot exists. Undefined allows replacing the snapshot.
   saveSnapshot(context.path, name, context.wallClock, force ? undefined : forceCommand);
-  context.out(localized(context, ['Saved snapshot {0}. To return to it: kafka-lab snapshot restore {0}', name]));
+  context.out(
+    localized(context, [
+      'Saved snapshot {0}. To return to it: {1}',
+      name,
+      suggested`kafka-lab snapshot restore ${name}`,
+    ]),
+  );
 }
 
 const equalsIgnoringCase = (one: string, other: string): boolean => one.toLowerCase() === other.toLowerCase();
@@ -61,7 +67,7 @@ export async function listSnapshots(context: CliContext, { format }: FormatOptio
   if (format === 'json') return printEnvelope(context.print, 'snapshots', snapshots.map(snapshotJson));
   const { paint, translate, columns } = await terminalCanvas(context);
   if (snapshots.length === 0) {
-    context.out(translate(['No snapshots yet. Save one with: kafka-lab snapshot save NAME']));
+    context.out(translate(['No snapshots yet. Save one with: {0}', fixedCommand`kafka-lab snapshot save NAME`]));
     return printOtherFolders(context);
   }
   const rows = snapshots.map(({ name, size, moment: summary }) => [

@@ -1,4 +1,4 @@
-import type { Phrase, Translator } from '../../../base/text/phrase';
+import { fixedCommand, type Phrase, type Translator } from '../../../base/text/phrase';
 import { computerName } from '../../../sim/model/network';
 import type { ComposeAdvice } from './advice';
 import { editText } from './fileEdits';
@@ -42,5 +42,5 @@ export function* repairLines({ file, edits }: ComposeAdvice, translate: Translat
   }
   if (edits.some(({ value }) => value.includes(computerName)))
     yield translate(['{0} stands for the name or IP address of this computer.', computerName]);
-  yield translate(['Then apply the file in kafka-lab shell: docker compose up -d']);
+  yield translate(['Then apply the file in kafka-lab shell: {0}', fixedCommand`docker compose up -d`]);
 }

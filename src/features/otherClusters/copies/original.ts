@@ -1,10 +1,11 @@
 import type { Address } from '../../../base/protocol/network';
-import type { Message } from '../../../base/text/phrase';
+import { fixedCommand, type Message } from '../../../base/text/phrase';
 import { userText, withPlainSpaces } from '../../../base/text/userText';
 import { fileSystem } from '../../../host/host';
 import { pathToOpen } from '../../../host/process/commandState';
 import { fileBytes } from '../../common/command/arguments/fileBytes';
 import { type CliContext, CliRefusal } from '../../common/command/context';
+import { suggested } from '../../common/command/hints/suggestedCommand';
 import { requireInstalledTool } from '../../common/command/installedTool';
 import { parseSavedOutput } from './readSaved';
 import { recordGap, type SavedCluster } from './savedCluster';
@@ -60,7 +61,8 @@ function addressesIn(sources: readonly string[]): readonly (Address | undefined)
 }
 
 const noTopics: Message = [
-  'An import needs the topics with their partitions. Add a file with the output of: kafka-topics --describe',
+  'An import needs the topics with their partitions. Add a file with the output of: {0}',
+  fixedCommand`kafka-topics --describe`,
 ];
 
 /** A message about the first partition that exists but has no line in the text. */
@@ -78,7 +80,7 @@ function missingPartition({ topics }: SavedCluster): Message | undefined {
     return [
       '{0}. {1}',
       [sentence, location, name, count, missing],
-      ['Save all lines of: kafka-topics --describe --topic {0}', name],
+      ['Save all lines of: {0}', suggested`kafka-topics --describe --topic ${name}`],
     ];
   }
   return undefined;

@@ -2,7 +2,14 @@ import { partitionText } from '../../../base/protocol/topicPartition';
 import { acksText } from '../../../base/text/acksText';
 import { wrapLine } from '../../../base/text/columns';
 import { printEnvelope } from '../../../base/text/envelope';
-import { countPhrase, english, joinPhrases, type Phrase, type Translator } from '../../../base/text/phrase';
+import {
+  countPhrase,
+  english,
+  fixedCommand,
+  joinPhrases,
+  type Phrase,
+  type Translator,
+} from '../../../base/text/phrase';
 import type { Topic } from '../../../sim/model/cluster';
 import {
   DamagedRecords,
@@ -246,10 +253,11 @@ function* requireIntact<Item>(read: () => Iterable<Item>): Iterable<Item> {
   } catch (error) {
     if (!(error instanceof DamagedRecords)) throw error;
     throw new CliRefusal([
-      '{0} is damaged at offset {1}: {2}. Find everything that is damaged: kafka-lab verify',
+      '{0} is damaged at offset {1}: {2}. Find everything that is damaged: {3}',
       error.partition,
       error.offset,
       error.message,
+      fixedCommand`kafka-lab verify`,
     ]);
   }
 }

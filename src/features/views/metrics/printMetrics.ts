@@ -1,6 +1,6 @@
 import { groupBy } from '../../../base/protocol/perTopic';
 import { printEnvelope } from '../../../base/text/envelope';
-import type { Phrase } from '../../../base/text/phrase';
+import { fixedCommand, type Phrase } from '../../../base/text/phrase';
 import { tableLines } from '../../../base/text/table';
 import { metrics } from '../../../sim/metrics/table';
 import { chosenNodes } from '../../../sim/operations/operation';
@@ -70,7 +70,7 @@ function* metricsLines(
     yield* groupTable(groups, canvas);
     yield '';
   }
-  yield translate(['The JMX name of each metric: kafka-lab metrics --format json']);
+  yield translate(['The JMX name of each metric: {0}', fixedCommand`kafka-lab metrics --format json`]);
 }
 
 /** A row for each metric that is not healthy on some node. The table `metrics` lists the most urgent metric first. */

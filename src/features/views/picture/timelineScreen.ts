@@ -1,7 +1,8 @@
-import { countPhrase, type Phrase } from '../../../base/text/phrase';
+import { countPhrase, fixedCommand, type Phrase } from '../../../base/text/phrase';
 import { alignedRows } from '../../../base/text/table';
 import { causePhrase } from '../../../sim/story/causeText';
 import type { CliContext } from '../../common/command/context';
+import { suggested } from '../../common/command/hints/suggestedCommand';
 import type { Canvas } from '../../common/command/printing/canvas';
 import { commandWith, drawnToFit, fitsScreen, freeRows } from '../../common/command/printing/scrolling';
 import { CauseHeadings, cutMark } from '../status/causeHeadings';
@@ -44,9 +45,9 @@ export function timelineScreen(
     if (count < partitionCount) {
       const example = (ranked[count] ?? ranked[0])![0]!.name;
       const others = countPhrase(partitionCount - count, 'partition');
-      lines.push(note(['Not listed: {0}. Name one, as in: kafka-lab timeline {1}', others, example]));
+      lines.push(note(['Not listed: {0}. Name one, as in: {1}', others, suggested`kafka-lab timeline ${example}`]));
     }
-    if (hasCutCommands) lines.push(note(['The causes in full: kafka-lab events']));
+    if (hasCutCommands) lines.push(note(['The causes in full: {0}', fixedCommand`kafka-lab events`]));
     return lines;
   };
   if (showsAll) return draw(ranked.length, changesOfFirst(ranked.length));

@@ -1,7 +1,7 @@
 import { groupBy } from '../../../base/protocol/perTopic';
 import { wrapWords } from '../../../base/text/columns';
 import { secondsPhrase } from '../../../base/text/durations';
-import { countPhrase, type Phrase } from '../../../base/text/phrase';
+import { countPhrase, fixedCommand, type Phrase } from '../../../base/text/phrase';
 import { tableLines } from '../../../base/text/table';
 import { usesWindowsShell } from '../../common/command/hints/shownCommands';
 import { explainCommand } from '../../common/command/hints/suggestedCommand';
@@ -55,9 +55,11 @@ export function statusLines(
     latestEventLines(overview, omitted, canvas),
     omitted.has('wayToMore')
       ? []
-      : footerLines(overview, ['Why: kafka-lab explain    History: kafka-lab events'], canvas).slice(
-          omitted.has('footer') ? -1 : 0,
-        ),
+      : footerLines(
+          overview,
+          ['Why: {0}    History: {1}', fixedCommand`kafka-lab explain`, fixedCommand`kafka-lab events`],
+          canvas,
+        ).slice(omitted.has('footer') ? -1 : 0),
   ]);
 }
 
@@ -232,7 +234,7 @@ function* partitionLines(
   const partitions = overview.partitions.slice(0, layout.partitions);
   const { paint, translate } = canvas;
   if (brokers.length === 0) {
-    if (!overview.compose) yield translate(['Start one with: kafka-server-start FILE']);
+    if (!overview.compose) yield translate(['Start one with: {0}', fixedCommand`kafka-server-start FILE`]);
     return;
   }
   if (partitionCount === 0) {

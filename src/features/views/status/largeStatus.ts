@@ -1,4 +1,4 @@
-import type { Phrase } from '../../../base/text/phrase';
+import { fixedCommand, type Phrase } from '../../../base/text/phrase';
 import { suggested } from '../../common/command/hints/suggestedCommand';
 import type { Canvas } from '../../common/command/printing/canvas';
 import { brokersInShort, groupLines, inBlocks, offsetProblemLines, type StatusFacts } from './draw';
@@ -34,7 +34,11 @@ export function largeStatusLines(
     problemRows(facts.description, facts.topics),
   ];
   const topic = problems[0]?.topics[0] ?? facts.topics[0]!.name;
-  const more: Phrase = ['Why: kafka-lab explain    One topic: {0}', suggested`kafka-lab status ${topic}`];
+  const more: Phrase = [
+    'Why: {0}    One topic: {1}',
+    fixedCommand`kafka-lab explain`,
+    suggested`kafka-lab status ${topic}`,
+  ];
   const draw = ({ omitted, joinsBrokers, hasFooter, brokerCount, problemCount }: Detail): readonly string[] => {
     const rows = joinsBrokers ? joinedRows(brokers) : brokers;
     const unlisted = rows.slice(brokerCount).flatMap((row) => row.brokers);

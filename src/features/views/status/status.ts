@@ -1,7 +1,14 @@
 import { partitionText } from '../../../base/protocol/topicPartition';
 import { wrapWords } from '../../../base/text/columns';
 import { printEnvelope } from '../../../base/text/envelope';
-import { english, firstNames, type Message, type Phrase, type Translator } from '../../../base/text/phrase';
+import {
+  english,
+  firstNames,
+  fixedCommand,
+  type Message,
+  type Phrase,
+  type Translator,
+} from '../../../base/text/phrase';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../sim/model/turn';
 import { clusterFileIn, startedLabIds } from '../../../storage/locations/clusterPaths';
@@ -176,8 +183,8 @@ function narrowed(
 }
 
 const waysBack: ByActivity<Message> = {
-  lab: ['Back to your own cluster: kafka-lab lab quit'],
-  debriefing: ['Back to your own cluster: kafka-lab drill quit'],
+  lab: ['Back to your own cluster: {0}', fixedCommand`kafka-lab lab quit`],
+  debriefing: ['Back to your own cluster: {0}', fixedCommand`kafka-lab drill quit`],
 };
 
 /** A hint for a terminal. It names the cluster if the folder may have several, and the way back to the user's own. */

@@ -1,6 +1,6 @@
 import { modeNames } from '../../../base/profiles/profiles';
 import { wrapLine, wrapWords } from '../../../base/text/columns';
-import { countPhrase, type Phrase } from '../../../base/text/phrase';
+import { countPhrase, fixedCommand, type Phrase } from '../../../base/text/phrase';
 import { shortTimeText, timeText } from '../../../base/text/timeText';
 import { isZooKeeperFault } from '../../../sim/model/zooKeeperState';
 import { copyTexts } from '../../../sim/story/knowledgeText';
@@ -53,7 +53,7 @@ export function* summaryLines(
     const warning = translate([
       'Warning: {0} {1}',
       emptyingText(emptied),
-      ['To keep the records, see: kafka-lab explain'],
+      ['To keep the records, see: {0}', fixedCommand`kafka-lab explain`],
     ]);
     yield* columns === undefined ? [paint.warning(warning)] : wrapWords(paint.warning(warning), columns);
   }
@@ -82,8 +82,10 @@ export function headerTexts(
     (topic) => !remarks.some(({ kind, setting }) => kind === 'replication' && setting === topic.setting),
   );
   const traps = overview.internalTopicTraps ?? [];
-  const manualClock = 'Clock: {0}, stands still (kafka-lab clock advance 10s)';
-  const presentClock: Phrase = [clockMode === 'live' ? 'Clock: {0}, live' : manualClock, timeText(nowMs)];
+  const presentClock: Phrase =
+    clockMode === 'live'
+      ? ['Clock: {0}, live', timeText(nowMs)]
+      : ['Clock: {0}, stands still ({1})', timeText(nowMs), fixedCommand`kafka-lab clock advance 10s`];
   const clock: Phrase = isPast ? ['Clock: {0}, as it was then', timeText(nowMs)] : presentClock;
   const identity: Phrase = [
     '{0} ({1}), cluster {2}',

@@ -1,5 +1,5 @@
 import { displayWidth, wrapWords } from '../../../base/text/columns';
-import type { Phrase } from '../../../base/text/phrase';
+import { fixedCommand, type Phrase } from '../../../base/text/phrase';
 import { timeText } from '../../../base/text/timeText';
 import type { Canvas } from '../../common/command/printing/canvas';
 import { urgencyOf } from '../../common/findings/brokers';
@@ -168,7 +168,9 @@ function logPart(logLines: Content['logLines'], { paint, translate }: Canvas): P
     const [timeOfDay] = /\d\d:\d\d:\d\d/.exec(timeText(timeMs))!;
     return `${paint.faint(timeOfDay)} ${String(node).padStart(3)} ${painted} ${message}`;
   });
-  const heading = paint.heading(translate(['Last log lines (for the full log of a node: kafka-lab log ID)']));
+  const heading = paint.heading(
+    translate(['Last log lines (for the full log of a node: {0})', fixedCommand`kafka-lab log ID`]),
+  );
   return {
     lines: lines.length === 0 ? [] : [heading, ...lines],
     minHeight,

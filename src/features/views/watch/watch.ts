@@ -1,3 +1,4 @@
+import { fixedCommand } from '../../../base/text/phrase';
 import { currentHost } from '../../../host/host';
 import { type CliContext, CliRefusal } from '../../common/command/context';
 import { terminalCanvas } from '../../common/command/printing/canvas';
@@ -5,7 +6,7 @@ import { terminalCanvas } from '../../common/command/printing/canvas';
 /** `kafka-lab watch` */
 export async function watchCluster(context: CliContext): Promise<void> {
   if (!context.isInteractive)
-    throw new CliRefusal(['watch needs a terminal. To print the state once: kafka-lab status']);
+    throw new CliRefusal(['watch needs a terminal. To print the state once: {0}', fixedCommand`kafka-lab status`]);
   const { follow } = await import('./follow');
   const { WakeUp } = await import('../../../host/files/wakeUp');
   // The screen triggers `wakeUp`, for example after a key press, so that `follow` stops sleeping and draws again.

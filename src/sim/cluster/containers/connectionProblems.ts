@@ -1,5 +1,5 @@
 import type { Address } from '../../../base/protocol/network';
-import { type Message, offering } from '../../../base/text/phrase';
+import { fixedCommand, type Message, offering } from '../../../base/text/phrase';
 import type { ClusterNode } from '../../model/cluster';
 import type { ContainerNetwork } from '../../model/containerNetwork';
 import { type Container, hostNamesOf, isUp } from '../../model/containers';
@@ -33,7 +33,7 @@ export function connectionProblem(
 ): ContainerProblem | undefined {
   const container = network.containerOf(node);
   if (!container || container.state === 'removed')
-    return { message: offering('outage', ['it has no container: docker compose up']) };
+    return { message: offering('outage', ['it has no container: {0}', fixedCommand`docker compose up`]) };
   const usesKraft = node.properties['process.roles'] !== undefined;
   const missingVoters = usesKraft ? voterListProblem(view, node) : undefined;
   return (

@@ -1,4 +1,4 @@
-import type { Message } from '../../../base/text/phrase';
+import { fixedCommand, type Message } from '../../../base/text/phrase';
 import type { ClusterNode } from '../../model/cluster';
 import { projectOf } from '../../model/containers';
 import { allDirsOf } from '../../model/logDirs';
@@ -32,7 +32,10 @@ function lostClusterProblem(view: ClusterView, broker: ClusterNode): ContainerPr
   const { clusterId } = view;
   const advice: Message = projectOf(view)
     ? ['To delete the old data: docker compose down -v (in a mounted folder: kafka-lab reset)']
-    : ['For a new cluster, kill all brokers and run kafka-server-start with empty log.dirs, or: kafka-lab reset'];
+    : [
+        'For a new cluster, kill all brokers and run kafka-server-start with empty log.dirs, or: {0}',
+        fixedCommand`kafka-lab reset`,
+      ];
   const dir = allDirsOf(broker).find((each) => metaPropertiesOf(view, each, broker));
   if (dir === undefined)
     return {

@@ -94,9 +94,12 @@ function zooKeeperProblem(view: ClusterView, node: NodeDescription): Refusal | u
   // While no broker runs, ZooKeeper's start may replace the cluster. So the script must wait, and not the node.
   if (!isZooKeeperAt(view, zooKeeperPort) && !(zooKeeperOutage(view) && view.nodes().some(hasProcess)))
     return {
-      ...refused(offering('recovery', ['ZooKeeper is not running. Start it: zookeeper-server-start FILE']), {
-        reason: 'no-zookeeper',
-      }),
+      ...refused(
+        offering('recovery', ['ZooKeeper is not running. Start it: {0}', fixedCommand`zookeeper-server-start FILE`]),
+        {
+          reason: 'no-zookeeper',
+        },
+      ),
       awaits: 'zookeeper',
     };
   const hasData = allDirsOf(node).some((dir) => storedMeta(view, node, dir));

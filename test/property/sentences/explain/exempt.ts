@@ -16,7 +16,7 @@ export const pointers = [
   ...['Explain the present state: {0}', 'More: {0}', 'Also: {0}', 'More notes ({0}) and details: {1}'],
   ...['History and other fixes: {0}', 'History, disks and other fixes: {0}', 'The last command and its effects: {0}'],
   ...['Settings, replicas and other fixes: {0}', 'Its commands are long. See them: {0}'],
-  ...['... and {0} more of this kind', '... and {0} more: kafka-lab events', '{0} similar events, for example {1}'],
+  ...['... and {0} more of this kind', '... and {0} more: {1}', '{0} similar events, for example {1}'],
   'Retention deletes only whole segments.',
 ];
 
@@ -25,7 +25,7 @@ export const exempt: Output['exempt'] = {
   'it is a pointer, a general rule, a list of names or a quoted event': pointers,
   'it is a label': ['Broker {0}', 'producer {0}', '{0} (offset {1})'],
   'it is a refusal, or only another command prints it': [
-    'No command has changed anything yet. Explain a word: kafka-lab explain isr',
+    'No command has changed anything yet. Explain a word: {0}',
     'Topic {0} has {1}. With --if-not-exists, it would stay as it is.',
   ],
   'it is the short form of judged sentences, on a full screen': ['not running: {0}'],
@@ -53,7 +53,7 @@ export const exempt: Output['exempt'] = {
     'a throttle would slow the replicas that return',
   ],
   [claim('a failed start has a cause')]: [
-    ...['Cause: {0}.', 'See: kafka-lab log {0} --level ERROR', 'A start of a node has failed. {0}'],
+    ...['Cause: {0}.', 'See: {0}', 'A start of a node has failed. {0}'],
     ...['its disk was full', 'a log directory that it needs had failed', 'its disk belonged to another cluster'],
     ...['its disk belonged to broker {0}', 'another session still had its id', 'it could not reach ZooKeeper'],
     ...['another process had locked {0}', 'another process had port {0}', 'it could not listen on {0}'],

@@ -5,6 +5,7 @@ import { aWhileMs, hasNoLeader, holdsForAll, leaderLog, runs } from '../trials';
 import {
   clause,
   counted,
+  nodeOfCommand,
   nodes,
   number,
   otherSentence,
@@ -63,19 +64,16 @@ const topicOf = ({ subject }: Hearing) => subject.replace(/-\d+$/, '');
 export const linkJudges: Judges = {
   'The follower on broker {0}': partOfValue,
   'the link is so slow that requests time out': partOfValue,
-  "Broker {0} does not get the controller's decisions (kafka-lab explain broker {0})": judge(
-    [number],
-    async ({ now }, id) => {
-      const informed = now.brokers.find((each) => each.id !== id && each.state === 'alive');
-      const create = `kafka-topics --bootstrap-server ${informed?.address} --create --topic probe`;
-      const replicas = `--replica-assignment ${id}:${informed?.id}`;
-      // A decision in the very millisecond of a cut may still arrive.
-      const created = await (await now.later(1)).after(`${create} ${replicas} --command-config impatient.properties`);
-      if (created.partition('probe-0')?.listedLeader !== id) return undefined;
-      // It does not learn that it leads the new topic.
-      return (await created.write('probe-0', '1', informed!.id)) !== 'confirmed';
-    },
-  ),
+  "Broker {0} does not get the controller's decisions ({1})": judge([number, nodeOfCommand], async ({ now }, id) => {
+    const informed = now.brokers.find((each) => each.id !== id && each.state === 'alive');
+    const create = `kafka-topics --bootstrap-server ${informed?.address} --create --topic probe`;
+    const replicas = `--replica-assignment ${id}:${informed?.id}`;
+    // A decision in the very millisecond of a cut may still arrive.
+    const created = await (await now.later(1)).after(`${create} ${replicas} --command-config impatient.properties`);
+    if (created.partition('probe-0')?.listedLeader !== id) return undefined;
+    // It does not learn that it leads the new topic.
+    return (await created.write('probe-0', '1', informed!.id)) !== 'confirmed';
+  }),
   '{0}: a round trip to the leader takes {1} ms, because the link is slow': judge(
     [peer, number],
     async ({ now, subject }, who, tripMs) => {
@@ -90,15 +88,8 @@ export const linkJudges: Judges = {
       return tookMs >= Math.min(tripMs / 2, aWhileMs) && tripMs <= 2 * delaysMs.reduce((sum, each) => sum + each, 0);
     },
   ),
-  '{0} cannot reach the leader: {2} (kafka-lab explain broker {1})': judge(
-    [peer, number, clause],
-    ({ now, subject }, who, id) =>
-      cannotReach(
-        now,
-        who,
-        id,
-        now.partition(subject) ?? now.partitions.find(({ listedLeader }) => listedLeader === id),
-      ),
+  '{0} cannot reach the leader: {1} ({2})': judge([peer, clause, nodeOfCommand], ({ now, subject }, who, _, id) =>
+    cannotReach(now, who, id, now.partition(subject) ?? now.partitions.find(({ listedLeader }) => listedLeader === id)),
   ),
   '{0} cannot reach broker {1}: {2}.': judge(
     [peer, number, textLike('.+?(?=\\.(?: |$))')],

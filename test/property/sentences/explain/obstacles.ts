@@ -4,7 +4,17 @@ import { type Hearing, type Judges, judge, partOfValue } from '../judge';
 import type { Moment } from '../moment';
 import { outrun } from '../steps';
 import { aWhileMs, isDisturbed, isFrozenWithoutController, runs } from '../trials';
-import { counted, type Nodes, nodes, number, partitionName, restOfLine, textLike, word } from '../values';
+import {
+  counted,
+  type Nodes,
+  nodeOfCommand,
+  nodes,
+  number,
+  partitionName,
+  restOfLine,
+  textLike,
+  word,
+} from '../values';
 import { isOutOfSync, partitionOf, waitsFor } from './symptoms';
 
 const shortTime = textLike('(?:[\\d-]{10} )?[\\d:]{8}');
@@ -50,7 +60,7 @@ export const obstacleJudges: Judges = {
   '{0} crashed at {1}': isDownSince('killed'),
   '{0} has been stopped since {1}': isDownSince('stopped'),
   '{0} has been paused since {1}': isDownSince('paused'),
-  '{0} could not start: {2} (kafka-lab log {1})': judge([nodes, number, textLike('.+?')], async ({ now }, _, id) => {
+  '{0} could not start: {1} ({2})': judge([nodes, textLike('.+?'), nodeOfCommand], async ({ now }, _, __, id) => {
     const { out } = await now.ask(`kafka-lab log ${id} --level ERROR`);
     return !runs(now.node(id)) && out.includes('ERROR');
   }),

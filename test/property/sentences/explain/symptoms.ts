@@ -76,7 +76,7 @@ export const symptomJudges: Judges = {
   ),
   'Alive, but not in sync: {0}. {1}': judge([nodes, otherSentence], isOutOfSync),
   'No controller is active, and only a controller can elect leaders.': withoutController,
-  'No broker has started yet. Start one with: kafka-server-start FILE': withoutBrokers,
+  'No broker has started yet. Start one with: {0}': withoutBrokers,
   'No broker has started yet. Start ZooKeeper with zookeeper-server-start, then run kafka-server-start.':
     withoutBrokers,
   'The groups in {0} cannot join or commit.': judge([partitionName], ({ now }, name) =>

@@ -8,7 +8,7 @@ import {
   isFrozenWithoutController,
   runs,
 } from '../trials';
-import { clause, type Duration, duration, number, otherSentence, textLike } from '../values';
+import { clause, type Duration, duration, nodeOfCommand, number, otherSentence, textLike } from '../values';
 
 /** The broker of a table's row, or the one that the line begins with. */
 const brokerOf = ({ now, subject, line }: Hearing) => now.node(idsIn(subject || line)[0]!);
@@ -95,8 +95,8 @@ export const nodeJudges: Judges = {
     return !runs(old!) && runs(successor!) && old!.address === successor!.address && hasPartitions;
   }),
   'broker {0} came back with the new id {1}, but its partitions belong to the old id': partOfValue,
-  '{0} get a wrong address for broker {1}: {2} (kafka-lab explain broker {1})': judge(
-    [textLike('Clients on this computer|Brokers'), number, textLike('it advertises .+')],
+  '{0} get a wrong address for broker {1}: {2} ({3})': judge(
+    [textLike('Clients on this computer|Brokers'), number, textLike('it advertises .+'), nodeOfCommand],
     async ({ now }, _, id, reason) => {
       const { out } = await now.ask(`kafka-lab broker config ${id}`);
       const address = /advertises (\S+)/.exec(reason)![1]!;

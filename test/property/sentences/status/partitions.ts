@@ -14,7 +14,7 @@ const rowOf = ({ now, subject }: Hearing) => now.partition(subject);
 
 export const partitionJudges: Judges = {
   'Create a topic with:': judge([], ({ now }) => now.partitions.length === 0),
-  'Start one with: kafka-server-start FILE': judge([], ({ now }) => now.brokers.length === 0),
+  'Start one with: {0}': judge([], ({ now }) => now.brokers.length === 0),
 
   offline: judge([], (hearing) => rowOf(hearing).listedLeader === null),
   'offline: {0} is gone': judge([number], async (hearing, id) => {

@@ -47,10 +47,10 @@ export const status: Output = {
     'it is a title, a label or a pointer': [
       ...['The cluster sees it', 'Log end', 'High watermark', 'In sync', "(+N) counts Kafka's own topics"],
       ...[
-        'Why: kafka-lab explain    One topic: {0}',
+        'Why: {0}    One topic: {1}',
         'controller {0}',
         'What happened last',
-        'Why: kafka-lab explain    History: kafka-lab events',
+        'Why: {0}    History: {1}',
         '{0}, without the pending commands',
         'If nobody acts',
         '{0} (the clock stands still)',
@@ -64,8 +64,8 @@ export const status: Output = {
       '... {0} more',
       'Not listed: {0} (use --all without --problems)',
       'This is {0}.',
-      'Back to your own cluster: kafka-lab lab quit',
-      'Back to your own cluster: kafka-lab drill quit',
+      'Back to your own cluster: {0}',
+      'Back to your own cluster: {0}',
       'Stored, but not enforced here: {0}',
     ],
     'it is a cell of a table, whose rows `wrongRowsIn` counts': [
@@ -95,7 +95,7 @@ export const status: Output = {
       '{0} (assumed)',
       '"killed" is an assumption for broker {0}. The source shows only its absence.',
       'Warning: {0} {1}',
-      'To keep the records, see: kafka-lab explain',
+      'To keep the records, see: {0}',
       'No controller can be elected, because these lack controller.quorum.voters: {0}. A static quorum needs it.',
     ],
   },
@@ -115,7 +115,7 @@ export const status: Output = {
       },
     ),
     'Clock: {0}, live': clockIs('live'),
-    'Clock: {0}, stands still (kafka-lab clock advance 10s)': clockIs('manual', 'script'),
+    'Clock: {0}, stands still ({1})': clockIs('manual', 'script'),
     'Fault: {0}': judge([restOfLine], ({ now }, text) =>
       now.stored.faults.some(({ kind, target }) => `${kind} ${target}`.trimEnd() === text),
     ),

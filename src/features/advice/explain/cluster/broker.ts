@@ -4,6 +4,7 @@ import { isBroker } from '../../../../sim/model/liveness';
 import type { ClusterView } from '../../../../sim/model/turn';
 import { clientPhrases, Reachability } from '../../../../sim/story/reachability';
 import { clientPlace } from '../../../../storage/sessions/clientPlace';
+import { suggested } from '../../../common/command/hints/suggestedCommand';
 import { whyRequestsTimeOut } from '../../../views/description/reach';
 
 /** Warnings about slow links to a partition's leader, and about replicas that get no metadata from the controller. */
@@ -12,7 +13,11 @@ export function* linkWarnings(view: ClusterView, leaderId: number, replicas: rea
   if (!running.includes(leaderId)) return;
   for (const from of ['clients' as const, ...running]) {
     if (from !== 'clients' && hasStaleMetadata(view, from))
-      yield ["Broker {0} does not get the controller's decisions (kafka-lab explain broker {0})", from];
+      yield [
+        "Broker {0} does not get the controller's decisions ({1})",
+        from,
+        suggested`kafka-lab explain broker ${from}`,
+      ];
     const tripMs = from === leaderId ? 0 : roundTripMs(view, from, leaderId);
     const who: Phrase = from === 'clients' ? clientPhrases[clientPlace()] : ['The follower on broker {0}', from];
     if (tripMs > 0) yield ['{0}: a round trip to the leader takes {1} ms, because the link is slow', who, tripMs];
@@ -29,7 +34,9 @@ export function unreachableLeader(view: ClusterView, leaderId: number, replicas:
     const isClient = typeof origin !== 'object';
     const reason = reachability.whyUnreachable(origin, leader) ?? (isClient && whyRequestsTimeOut(view, leaderId));
     const who: Phrase = isClient ? clientPhrases[origin] : ['The follower on broker {0}', origin.id];
-    return reason ? [['{0} cannot reach the leader: {2} (kafka-lab explain broker {1})', who, leaderId, reason]] : [];
+    return reason
+      ? [['{0} cannot reach the leader: {1} ({2})', who, reason, suggested`kafka-lab explain broker ${leaderId}`]]
+      : [];
   });
 }
 

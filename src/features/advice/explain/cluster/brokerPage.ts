@@ -1,6 +1,6 @@
 import { partitionText } from '../../../../base/protocol/topicPartition';
 import { printEnvelope } from '../../../../base/text/envelope';
-import { english, offeredCommand, offering, type Phrase } from '../../../../base/text/phrase';
+import { english, fixedCommand, offeredCommand, offering, type Phrase } from '../../../../base/text/phrase';
 import { dirsWithFault } from '../../../../sim/cluster/fullDisks';
 import { clientPlaces } from '../../../../sim/model/addresses';
 import type { ClusterNode } from '../../../../sim/model/cluster';
@@ -56,7 +56,11 @@ export async function explainBroker(
         printAdvice(printer, advice, price);
       if (brokers.length === 0 && projectOf(view))
         throw new CliRefusal(
-          offering('outage', ['There is no broker {0}. Start it in kafka-lab shell: docker compose up -d', id]),
+          offering('outage', [
+            'There is no broker {0}. Start it in kafka-lab shell: {1}',
+            id,
+            fixedCommand`docker compose up -d`,
+          ]),
         );
       throw unknownNode(id, brokers, 'broker');
     }
@@ -132,7 +136,10 @@ function idleNotes(view: StoredCluster, id: number): readonly Phrase[] {
   if (replacedBrokers(view).some(({ successor }) => successor.id === id)) return [];
   return [
     ['Broker {0} has no replicas. Kafka moves none to it by itself.', id],
-    ['It gets some only from new topics, new partitions or a reassignment: kafka-reassign-partitions --generate'],
+    [
+      'It gets some only from new topics, new partitions or a reassignment: {0}',
+      fixedCommand`kafka-reassign-partitions --generate`,
+    ],
   ];
 }
 

@@ -47,7 +47,12 @@ export async function explainCluster(context: CliContext, { format, lang, all }:
     const hasProblems = advice !== undefined || diagnoses.length + notes.length > 0;
     if (!last && (format === 'json' || !hasProblems))
       throw new CliRefusal(
-        verbatim(printer.translate(['No command has changed anything yet. Explain a word: kafka-lab explain isr'])),
+        verbatim(
+          printer.translate([
+            'No command has changed anything yet. Explain a word: {0}',
+            fixedCommand`kafka-lab explain isr`,
+          ]),
+        ),
       );
     if (last && format === 'json') {
       printEnvelope(context.print, 'explain', {
@@ -121,5 +126,5 @@ function printHistory(printer: ExplainPrinter, last: LastCommand): void {
     );
   }
   if (events.length > maxEvents)
-    printer.printText(['... and {0} more: kafka-lab events', events.length - maxEvents], indent);
+    printer.printText(['... and {0} more: {1}', events.length - maxEvents, fixedCommand`kafka-lab events`], indent);
 }

@@ -5,6 +5,7 @@ import { isPartOfCopying, knowledgeOf } from '../../../../sim/model/knowledge';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { commandOrReason } from '../../../../sim/story/causeText';
 import { processWord } from '../../../common/command/cluster/replicaState';
+import { suggested } from '../../../common/command/hints/suggestedCommand';
 import { nodeName } from '../../../common/obstacles/nodeObstacles';
 import { type Obstacle, type Wordings, worded } from '../../../common/obstacles/obstacle';
 import { failedStarts, startCause } from './failedStarts';
@@ -39,7 +40,12 @@ export function datedCauseText(view: StoredCluster, obstacle: Obstacle): Phrase 
 export function failedStartCause(view: StoredCluster, { nodes: [id] }: Pick<Obstacle, 'nodes'>): Phrase | undefined {
   const failure = failedStarts(view).findLast(({ nodeId }) => nodeId === id);
   if (!failure) return undefined;
-  return ['{0} could not start: {2} (kafka-lab log {1})', nodeName(view, id!), id!, startCause(view, failure)];
+  return [
+    '{0} could not start: {1} ({2})',
+    nodeName(view, id!),
+    startCause(view, failure),
+    suggested`kafka-lab log ${id!}`,
+  ];
 }
 
 function stateWithCommand(view: StoredCluster, { kind, nodes: [id] }: Obstacle): Phrase {

@@ -7,6 +7,7 @@ import { hasProcess } from '../../../../sim/model/liveness';
 import { allDirsOf } from '../../../../sim/model/logDirs';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { unopenedListener } from '../../../../sim/nodeLogs/failedStarts';
+import { suggested } from '../../../common/command/hints/suggestedCommand';
 import { earlierIdText } from '../../../otherClusters/composeAdvice/idRepair';
 
 /** The failed starts after which the node has not run, oldest first. */
@@ -47,7 +48,9 @@ export function failedStartText(view: StoredCluster, failure: FailedStart): Phra
   const [storedId, quoted] = [earlierId(view, failure), loggedError(view, failure)];
   const cause: Phrase = ['Cause: {0}.', startCause(view, failure)];
   const withLog: Phrase =
-    failure.nodeId < 0 ? cause : ['{0} {1}', cause, ['See: kafka-lab log {0} --level ERROR', failure.nodeId]];
+    failure.nodeId < 0
+      ? cause
+      : ['{0} {1}', cause, ['See: {0}', suggested`kafka-lab log ${failure.nodeId} --level ERROR`]];
   const reason = storedId === undefined ? (quoted ?? withLog) : earlierIdText(storedId, quoted);
   if (failure.nodeId < 0) return ['A start of a node has failed. {0}', reason];
   return ['A start of node {0} has failed. {1}', failure.nodeId, reason];

@@ -1,6 +1,6 @@
 import { coordinatorPartition } from '../../../../base/jvm/murmur2';
 import { partitionText } from '../../../../base/protocol/topicPartition';
-import { countPhrase, nodePhrase, type Phrase } from '../../../../base/text/phrase';
+import { countPhrase, fixedCommand, nodePhrase, type Phrase } from '../../../../base/text/phrase';
 import { hasActiveLeader } from '../../../../sim/log/replication';
 import { quotasOf } from '../../../../sim/log/replicationThrottle';
 import { writesAboveThrottle } from '../../../../sim/log/throttledCopies';
@@ -178,7 +178,7 @@ export function noBrokerYet(view: StoredCluster): readonly Phrase[] {
   if (view.nodes().some(isBroker) || projectOf(view) || failedStarts(view).length > 0) return [];
   return isZooKeeperStopped(view)
     ? [['No broker has started yet. Start ZooKeeper with zookeeper-server-start, then run kafka-server-start.']]
-    : [['No broker has started yet. Start one with: kafka-server-start FILE']];
+    : [['No broker has started yet. Start one with: {0}', fixedCommand`kafka-server-start FILE`]];
 }
 
 export function noBrokerSymptom(view: StoredCluster): readonly Symptom[] {

@@ -1,5 +1,6 @@
 import { parseSetting } from '../../../../base/profiles/settingValues';
 import { groupBy } from '../../../../base/protocol/perTopic';
+import { fixedCommand } from '../../../../base/text/phrase';
 import { hasAuthorizer } from '../../../../sim/cluster/acls';
 import { Addresses } from '../../../../sim/model/addresses';
 import { controllerListenerNames } from '../../../../sim/model/listeners';
@@ -87,12 +88,13 @@ function notice(context: CliContext, search: Search): string | undefined {
   if (!session && !pathExists(context.path)) return undefined;
   const sentences = session ? find(session) : context.withCluster(context.path, find);
   if (sentences.length === 0) return undefined;
-  return localized(context, [
+  const told = sentences.slice(0, maxSentences).join(' ');
+  return localized(
+    context,
     sentences.length > maxSentences
-      ? '{0} That does not happen here. See the rest: kafka-lab status'
-      : '{0} That does not happen here.',
-    sentences.slice(0, maxSentences).join(' '),
-  ]);
+      ? ['{0} That does not happen here. See the rest: {1}', told, fixedCommand`kafka-lab status`]
+      : ['{0} That does not happen here.', told],
+  );
 }
 
 function* storedBy(tool: string, firstOffset: number, view: StoredCluster, table: NoEffectTable): Iterable<Finding> {

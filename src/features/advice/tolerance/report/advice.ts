@@ -1,5 +1,5 @@
 import { byRules } from '../../../../base/orderedRules';
-import { type Phrase, phraseKey } from '../../../../base/text/phrase';
+import { fixedCommand, type Phrase, phraseKey } from '../../../../base/text/phrase';
 import type { Cell, Searches } from '../search/answer';
 import type { Finding } from '../search/search';
 import type { Subject } from '../survey/subject';
@@ -61,7 +61,7 @@ export class Adviser {
     private readonly table: readonly Cell[],
   ) {
     const { blueprint, needsRepair } = subject;
-    const text: Phrase = ['repair the cluster first (kafka-lab status)'];
+    const text: Phrase = ['repair the cluster first ({0})', fixedCommand`kafka-lab status`];
     this.repair = needsRepair ? [{ blueprint, text, costs: [['the replicas need time to catch up']] }] : [];
   }
 

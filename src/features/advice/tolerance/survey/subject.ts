@@ -1,5 +1,5 @@
 import { parsePartitionName } from '../../../../base/protocol/topicPartition';
-import { countPhrase, type Phrase } from '../../../../base/text/phrase';
+import { countPhrase, fixedCommand, type Phrase } from '../../../../base/text/phrase';
 import { isBeingReassigned, type Partition } from '../../../../sim/model/cluster';
 import { brokerSetting } from '../../../../sim/model/effectiveConfig';
 import { findUndeletedPartition } from '../../../../sim/model/findPartition';
@@ -59,7 +59,10 @@ export function readSubject(view: ClusterView, name: string | undefined, options
     ]);
   const { phase } = view.migration();
   if (phase !== 'not-started' && phase !== 'finalised')
-    throw new CliRefusal(['The search does not know the rules of a migration. Finish it first: kafka-lab migrate']);
+    throw new CliRefusal([
+      'The search does not know the rules of a migration. Finish it first: {0}',
+      fixedCommand`kafka-lab migrate`,
+    ]);
   const places = new Places(view, options);
   const brokers = view.nodes().filter(isBroker);
   const condition = conditionOf(view, places);
@@ -84,7 +87,10 @@ export function readSubject(view: ClusterView, name: string | undefined, options
   }
   const groups = survey.groups.filter(fitsSearch);
   if (survey.groups.length === 0)
-    throw new CliRefusal(['The cluster has no topic. Ask about settings: kafka-lab tolerance --replication-factor 3']);
+    throw new CliRefusal([
+      'The cluster has no topic. Ask about settings: {0}',
+      fixedCommand`kafka-lab tolerance --replication-factor 3`,
+    ]);
   if (groups.length < survey.groups.length) {
     const names = namesPhrase(survey.groups.flatMap((group) => (fitsSearch(group) ? [] : group.names)));
     const text: Phrase = [
@@ -138,6 +144,7 @@ function* partitionsNamed(view: ClusterView, name: string | undefined): Iterable
   }
   const partitionName = parsePartitionName(name);
   const partition = partitionName && findUndeletedPartition(view, partitionName);
-  if (!partition) throw new CliRefusal(['There is no topic or partition {0}. See: kafka-lab status', name]);
+  if (!partition)
+    throw new CliRefusal(['There is no topic or partition {0}. See: {1}', name, fixedCommand`kafka-lab status`]);
   yield partition;
 }

@@ -1,3 +1,4 @@
+import { fixedCommand } from '../../../../base/text/phrase';
 import { pathExists } from '../../../../storage/store/clusterFile';
 import { activityIn, currentActivity } from '../../activity/current';
 import { type CliContext, CliRefusal } from '../context';
@@ -6,8 +7,9 @@ import { type CliContext, CliRefusal } from '../context';
 export function requireNoLabHere({ path, ownPath, home }: CliContext): void {
   if (path !== ownPath || activityIn(home).clusterId === undefined || !pathExists(path)) return;
   throw new CliRefusal([
-    'There is a cluster already: {0}. It belongs to the active lab. To create your own, first run: kafka-lab lab quit',
+    'There is a cluster already: {0}. It belongs to the active lab. To create your own, first run: {1}',
     path,
+    fixedCommand`kafka-lab lab quit`,
   ]);
 }
 

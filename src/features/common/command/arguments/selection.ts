@@ -1,4 +1,5 @@
 import { parsePartitionName, type TopicPartition } from '../../../../base/protocol/topicPartition';
+import { fixedCommand } from '../../../../base/text/phrase';
 import { findPartition } from '../../../../sim/model/findPartition';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { CliRefusal, CliUsageError } from '../context';
@@ -31,7 +32,8 @@ export function selectionOf(
     const isOfDeletedTopic = !view.topic(partition.topic);
     if (isOfDeletedTopic || findPartition(view, partition))
       return { text: argument.text, matches: (name) => name === partition.topic, partition };
-    if (!namesTopics) throw new CliRefusal(['There is no partition {0}. See: kafka-lab status', argument.text]);
+    if (!namesTopics)
+      throw new CliRefusal(['There is no partition {0}. See: {1}', argument.text, fixedCommand`kafka-lab status`]);
   }
   requireTopic(view, argument, topicNames);
   return argument;

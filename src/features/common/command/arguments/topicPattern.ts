@@ -1,5 +1,6 @@
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import { CliRefusal } from '../context';
+import { suggested } from '../hints/suggestedCommand';
 import { suggestedServer } from '../hints/suggestedServer';
 
 export interface TopicPattern {
@@ -16,8 +17,8 @@ export function requireTopic(
 ): void {
   for (const name of names) if (matches(name)) return;
   throw new CliRefusal([
-    'There is no topic {0}. List them with: kafka-topics --bootstrap-server {1} --list',
+    'There is no topic {0}. List them with: {1}',
     text,
-    suggestedServer(view),
+    suggested`kafka-topics --bootstrap-server ${suggestedServer(view)} --list`,
   ]);
 }

@@ -1,4 +1,4 @@
-import type { Phrase } from '../../../../base/text/phrase';
+import { fixedCommand, type Phrase } from '../../../../base/text/phrase';
 import type { ClusterNode } from '../../../../sim/model/cluster';
 import { pathExists } from '../../../../storage/store/clusterFile';
 import { currentActivity } from '../../activity/current';
@@ -8,7 +8,7 @@ import type { CliContext } from '../context';
 export const hasCluster = ({ path }: CliContext): boolean => pathExists(path);
 
 export function whereClusterIs(context: CliContext): Phrase {
-  if (!hasCluster(context)) return ['This folder has no cluster. Create one: kafka-lab init'];
+  if (!hasCluster(context)) return ['This folder has no cluster. Create one: {0}', fixedCommand`kafka-lab init`];
   return ['Commands here use {0}: {1}', currentActivity().clusterName(), context.path];
 }
 

@@ -5,6 +5,7 @@ import type { CliContext } from '../context';
 import { localized } from '../language';
 import { printHintLine, showsHints } from './hint';
 import { canOfferShell, isAtCoursePrompt } from './shellOffer';
+import { suggested } from './suggestedCommand';
 
 /** After a switch, names the cluster in use on a terminal. Our prompt names it by itself. */
 export function announceCluster(context: CliContext): void {
@@ -16,5 +17,8 @@ export function announceCluster(context: CliContext): void {
 export function hintAtWayBack(context: CliContext, activity: Activity): void {
   const id = showsHints(context.streams) && !isAtCoursePrompt() && activity.interruptedLab?.();
   if (id)
-    printHintLine(context.streams, localized(context, ['back to your lab: kafka-lab lab start {0}', labName(id)]));
+    printHintLine(
+      context.streams,
+      localized(context, ['back to your lab: {0}', suggested`kafka-lab lab start ${labName(id)}`]),
+    );
 }

@@ -1,4 +1,4 @@
-import type { Message } from '../../../../base/text/phrase';
+import { fixedCommand, type Message } from '../../../../base/text/phrase';
 import { unlessFailed } from '../../../../base/unlessFailed';
 import { join } from '../../../../host/paths';
 import { clusterFileIn, clusterHome, homeFolderName, labsFolderName } from '../../../../storage/locations/clusterPaths';
@@ -22,8 +22,8 @@ export function withWayBack(message: Message): Message {
     .find((each) => pathExists(clusterFileIn(each)) || pathExists(join(each, labsFolderName)));
   if (home === undefined || home !== latestHome) return withRecentFolders(message, true);
   return pathExists(practiceFile(home))
-    ? ['{0}. Back to your practice: kafka-lab practice', message]
-    : ['{0}. Back to your labs: kafka-lab lab list', message];
+    ? ['{0}. Back to your practice: {1}', message, fixedCommand`kafka-lab practice`]
+    : ['{0}. Back to your labs: {1}', message, fixedCommand`kafka-lab lab list`];
 }
 
 /**

@@ -1,5 +1,5 @@
 import { wrapCommand } from '../../../../base/text/columns';
-import type { Message } from '../../../../base/text/phrase';
+import { fixedCommand, type Message } from '../../../../base/text/phrase';
 import { portableCommand } from '../../../../base/text/portableCommand';
 import { currentHost } from '../../../../host/host';
 import { isInnerCommand } from '../../../../host/process/commandState';
@@ -11,7 +11,8 @@ export function usesWindowsShell(): boolean {
 
 /** The note for commands that only bash understands. */
 export const needsShellNote: Message = [
-  'Some of these commands do not work in cmd or PowerShell. Type them in: kafka-lab shell',
+  'Some of these commands do not work in cmd or PowerShell. Type them in: {0}',
+  fixedCommand`kafka-lab shell`,
 ];
 
 /** A fenced block with its opening line, or inline code. */

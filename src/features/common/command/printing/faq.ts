@@ -1,6 +1,7 @@
 import { languageCodes } from '../../../../base/text/language';
 import { markdownLines } from '../../../../base/text/markdownLines';
 import { loadPaint } from '../../../../base/text/paint';
+import { fixedCommand } from '../../../../base/text/phrase';
 import { toolNames } from '../../../../kafka/tools/registry';
 import { type CliContext, CliUsageError } from '../context';
 import { userLanguage } from '../language';
@@ -37,8 +38,9 @@ export function answerWord(context: CliContext, word: string): Promise<void> {
   const answers = answersAbout(context, word);
   if (answers.length === 0)
     throw new CliUsageError([
-      "unknown word '{0}'. Try kafka-lab help faq, or for a term of Kafka: kafka-lab explain",
+      "unknown word '{0}'. Try kafka-lab help faq, or for a term of Kafka: {1}",
       word,
+      fixedCommand`kafka-lab explain`,
     ]);
   return printAnswers(context, answers);
 }

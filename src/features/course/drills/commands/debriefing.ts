@@ -1,9 +1,10 @@
 import { groupBy } from '../../../../base/protocol/perTopic';
-import { countPhrase, joinPhrases, type Phrase } from '../../../../base/text/phrase';
+import { countPhrase, fixedCommand, joinPhrases, type Phrase } from '../../../../base/text/phrase';
 import { shellText } from '../../../../base/text/shell';
 import { timeText } from '../../../../base/text/timeText';
 import type { EventGroup, EventKind } from '../../../../sim/model/event';
 import type { CliContext } from '../../../common/command/context';
+import { suggested } from '../../../common/command/hints/suggestedCommand';
 import { bundledLabTitle } from '../../labs/catalog/labCatalog';
 import { withHints } from '../../labs/handIns/replayedResult';
 import { inLanguage } from '../format/catalog';
@@ -133,13 +134,14 @@ export function printDebriefing(context: CliContext, printer: DrillOutput, resul
   if (!result.score.passed) printer.prose(whyNotPassed(result));
   for (const id of new Set(incidents.map(({ drill }) => drill.lab)))
     printer.lines([
-      'The lab "{0}" teaches this: kafka-lab lab start {1}',
+      'The lab "{0}" teaches this: {1}',
       bundledLabTitle(context.packageFolder, id, printer.language) ?? id,
-      id,
+      suggested`kafka-lab lab start ${id}`,
     ]);
   if (!result.score.passed) printer.markdown(printer.translate(['Try again: {0}', `\`${retryCommand(result)}\``]));
   printer.lines([
-    'All commands are open again, such as kafka-lab events. Back to your own cluster: kafka-lab drill quit',
+    'All commands are open again, such as kafka-lab events. Back to your own cluster: {0}',
+    fixedCommand`kafka-lab drill quit`,
   ]);
 }
 

@@ -39,7 +39,8 @@ export async function finishDrill(context: CliContext, { format, giveUp, full }:
     throw new CliRefusal(['This drill belongs to an exam. Go on with: {0}', fixedCommand`kafka-lab exam next`]);
   if (state.diagnoses.length === 0 && !giveUp)
     throw new CliRefusal([
-      'Name the cause first: kafka-lab drill diagnose CAUSE:WHERE. To end without it, add --give-up',
+      'Name the cause first: {0}. To end without it, add --give-up',
+      fixedCommand`kafka-lab drill diagnose CAUSE:WHERE`,
     ]);
   const { catalog, file } = DrillCatalog.ofFile(context.packageFolder, path);
   const host = hostWithProgress(context, moves);

@@ -36,7 +36,7 @@ export async function showHint(context: CliContext): Promise<void> {
   if (isBesideGuide(context)) return printer.lines(['The guide shows the hint.']);
   printer.markdown(withCommandBlocks(hints[seen.length] ?? hints.join('\n\n')));
   if (seen.length + 1 < hints.length) printer.lines('', ['Still stuck? {0}', fixedCommand`kafka-lab drill hint`]);
-  else printer.lines('', ['That was the last hint. After the repair: kafka-lab drill finish']);
+  else printer.lines('', ['That was the last hint. After the repair: {0}', fixedCommand`kafka-lab drill finish`]);
 }
 
 /** Continues the running drill in the language of --lang, with the same alert and hints. */

@@ -83,9 +83,13 @@ export async function listDrills(context: CliContext, folder: string | undefined
     ? ['#', ['Name'], ['Alert'], ...allLevels.map((level) => `L${level}`)]
     : [['Drill'], ['Alert'], ...allLevels.map((level): Phrase => ['Level {0}', level])];
   printer.table(head, rows);
-  printer.lines('', ['The table shows your best scores. Start a random drill: kafka-lab drill start']);
+  printer.lines('', [
+    'The table shows your best scores. Start a random drill: {0}',
+    fixedCommand`kafka-lab drill start`,
+  ]);
   printer.prose(['Drills with the same alert have different causes. * marks a score with hints.']);
-  if (hasNames) printer.prose(['L1 to L3 are the levels. Choose both: kafka-lab drill start 5 --level 2']);
+  if (hasNames)
+    printer.prose(['L1 to L3 are the levels. Choose both: {0}', fixedCommand`kafka-lab drill start 5 --level 2`]);
 }
 
 /** The catalog that the running drill belongs to, or else that of the package. */
@@ -119,7 +123,10 @@ export async function listCauses(context: CliContext, options: ListOptions): Pro
     [['Cause'], ['Meaning']],
     offeredCauses(causes, record).map(({ cause, title }) => [cause, title]),
   );
-  printer.lines('', ['Name the cause, and the node, topic or group that has it: kafka-lab drill diagnose CAUSE:WHERE']);
+  printer.lines('', [
+    'Name the cause, and the node, topic or group that has it: {0}',
+    fixedCommand`kafka-lab drill diagnose CAUSE:WHERE`,
+  ]);
   if (record?.isFirst) printer.lines(['How to repair, name the cause and finish: {0}', fixedCommand`kafka-lab drill`]);
   else printer.lines(['In WHERE, write a link or several nodes with commas, such as cut-link:2,3.']);
 }

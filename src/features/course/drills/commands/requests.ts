@@ -88,7 +88,7 @@ function answersIn(words: readonly string[], causes: readonly string[], places: 
 function unknownCause(typed: string, nearest: string | undefined): CliRefusal {
   return new CliRefusal(
     nearest === undefined
-      ? ['There is no cause {0}. See the causes: kafka-lab drill causes', typed]
+      ? ['There is no cause {0}. See the causes: {1}', typed, fixedCommand`kafka-lab drill causes`]
       : ['There is no cause {0}. Did you mean {1}?', typed, nearest],
   );
 }
@@ -129,7 +129,7 @@ export async function showApplications(
       ...head,
       ...logs,
       '',
-      printer.translate(['The settings and more of the log: kafka-lab drill apps NAME']),
+      printer.translate(['The settings and more of the log: {0}', fixedCommand`kafka-lab drill apps NAME`]),
     ]);
     return printer.lines(...printer.firstThatFits(pages));
   }

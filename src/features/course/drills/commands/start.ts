@@ -38,7 +38,11 @@ export interface StartOptions extends FormatOption {
  */
 export async function startDrill(context: CliContext, name: string | undefined, options: StartOptions): Promise<void> {
   if (isDrillRunning())
-    throw new CliRefusal(['A drill is running. End it first: kafka-lab drill finish, or kafka-lab drill quit']);
+    throw new CliRefusal([
+      'A drill is running. End it first: {0}, or {1}',
+      fixedCommand`kafka-lab drill finish`,
+      fixedCommand`kafka-lab drill quit`,
+    ]);
   const { level, lang: language = userLanguage(context) } = options;
   const { catalog, file: named } = findDrills(context, name);
   const seed = options.seed ?? (named ? randomSeed() : seedOfNewDrill(catalog, level, pastResults(context)));
@@ -61,7 +65,7 @@ function findDrills(context: CliContext, name: string | undefined): { catalog: D
   const file = catalog.find(name);
   if (file) return { catalog, file };
   if (isFolder(name)) return { catalog: new DrillCatalog(packageFolder, name) };
-  throw new CliRefusal(['There is no drill {0}. See the drills: kafka-lab drill list', name]);
+  throw new CliRefusal(['There is no drill {0}. See the drills: {1}', name, fixedCommand`kafka-lab drill list`]);
 }
 
 function isFolder(path: string): boolean {
@@ -84,7 +88,7 @@ const openCommands: readonly CommandRow[] = [
   ['kafka-lab drill causes', ['the possible causes']],
   ['kafka-lab drill diagnose CAUSE:WHERE', ['name the cause, and the node, topic or group']],
 ];
-const hintRow: CommandRow = ['kafka-lab drill hint', ['a hint. Also: kafka-lab explain WORD']];
+const hintRow: CommandRow = ['kafka-lab drill hint', ['a hint. Also: {0}', fixedCommand`kafka-lab explain WORD`]];
 const endOfDrill: CommandRow = ['kafka-lab drill finish', ['get the score and the debriefing']];
 const endInExam: CommandRow = ['kafka-lab exam next', ['end the drill, and go on with the exam']];
 
@@ -108,9 +112,15 @@ const levelNotes: Readonly<Record<number, Message>> = {
   [maxLevel]: ['At this level, there are two faults. Name and repair both.'],
 };
 
-const firstDrillNote: Message = ['You know the cause from the core path. The choices: kafka-lab drill causes'];
+const firstDrillNote: Message = [
+  'You know the cause from the core path. The choices: {0}',
+  fixedCommand`kafka-lab drill causes`,
+];
 /** The hints use these commands, and no core lab shows them. */
-const newCommandsNote: Message = ["Besides Kafka's tools, you have: kafka-lab broker list, kafka-lab log ID"];
+const newCommandsNote: Message = [
+  "Besides Kafka's tools, you have: {0}, kafka-lab log ID",
+  fixedCommand`kafka-lab broker list`,
+];
 
 /** Reading the briefing costs the learner no time. */
 export function briefingOf({ record, play }: RunningDrill): Briefing {
@@ -136,10 +146,14 @@ export function briefingOf({ record, play }: RunningDrill): Briefing {
     rules: [
       ['PEER is the id of a node, or controllers, zookeeper or clients.'],
       ['In WHERE, write a link or several nodes with commas, such as cut-link:2,3.'],
-      ['Other commands are closed until the end.'],
+      // The command is for the short form of this rule.
+      ['Other commands are closed until the end.', fixedCommand`kafka-lab broker start ID --broker-config NAME=VALUE`],
       ['A command costs {0} s of cluster time, and a repair {1} s.', commandCostMs / 1000, repairCostMs / 1000],
     ],
-    hint: ['broker config only shows settings. To change one: kafka-lab broker start ID --broker-config NAME=VALUE'],
+    hint: [
+      'broker config only shows settings. To change one: {0}',
+      fixedCommand`kafka-lab broker start ID --broker-config NAME=VALUE`,
+    ],
   };
 }
 
@@ -187,8 +201,7 @@ const shortSentences: ReplacedSentences = {
   'the producers and consumers, with their logs': 'the applications, with their logs',
   'have a slow, full or failed disk repaired': 'have a disk repaired',
   'name the cause, and the node, topic or group': 'name the cause and its place',
-  'Other commands are closed until the end.':
-    'To change a setting: kafka-lab broker start ID --broker-config NAME=VALUE',
+  'Other commands are closed until the end.': 'To change a setting: {0}',
 };
 
 /** The first screen has no syntax but the command to begin with. */
@@ -237,7 +250,8 @@ export function showDrill(context: CliContext, options: FormatOption): Promise<v
 /** `kafka-lab drill quit`: ends the drill without a score, and returns to the user's own cluster. */
 export function quitDrill(context: CliContext): void {
   const { home } = context;
-  if (activeLab(home) !== drillLabId) throw new CliRefusal(['No drill is running. Start one: kafka-lab drill start']);
+  if (activeLab(home) !== drillLabId)
+    throw new CliRefusal(['No drill is running. Start one: {0}', fixedCommand`kafka-lab drill start`]);
   const activity = activityIn(home);
   const message = localized(context, ['You have left the drill. Commands use your own cluster again.']);
   keepIfDamaged(context, storedDrill(runningDrillFile(home)));

@@ -1,5 +1,7 @@
+import { fixedCommand } from '../../../../base/text/phrase';
 import { isAtCoursePrompt } from '../../../common/command/hints/shellOffer';
 import { ShownCommands } from '../../../common/command/hints/shownCommands';
+import { suggested } from '../../../common/command/hints/suggestedCommand';
 import { pagesOf } from '../../labs/commands/pages';
 import type { Result } from '../scoring/score';
 import { faultsOf, incidentsOf, printScore, retryCommand, whyNotPassed } from './debriefing';
@@ -37,11 +39,11 @@ export function summaryPages(printer: DrillPrinter, result: Result, hints: numbe
         if (drill.texts.prevention)
           printer.markdown(translate(['**Prevention:** {0}', filled(drill.texts.prevention)]));
       }
-      printer.lines('', ['The clues, and what your commands did: kafka-lab drill finish --full']);
-      if (!isAtCoursePrompt()) printer.lines(['Back to your own cluster: kafka-lab drill quit']);
+      printer.lines('', ['The clues, and what your commands did: {0}', fixedCommand`kafka-lab drill finish --full`]);
+      if (!isAtCoursePrompt()) printer.lines(['Back to your own cluster: {0}', fixedCommand`kafka-lab drill quit`]);
       if (result.score.passed) return;
       for (const lab of new Set(incidents.map(({ drill }) => drill.lab)))
-        printer.lines(['The lab that teaches this: kafka-lab lab start {0}', lab]);
+        printer.lines(['The lab that teaches this: {0}', suggested`kafka-lab lab start ${lab}`]);
       printer.lines(['Try again: {0}', new ShownCommands().text(retryCommand(result))]);
     });
   const rowsBelow = isAtCoursePrompt() ? offerRows : 0;

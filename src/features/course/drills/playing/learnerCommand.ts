@@ -111,14 +111,14 @@ function howToEndInput(): Message {
 
 function handInRefusal(isInExam: boolean): Message {
   return isInExam
-    ? ['This drill belongs to an exam. Hand in the whole exam: kafka-lab exam hand-in']
-    : ['A running drill cannot be handed in. Finish it first: kafka-lab drill finish'];
+    ? ['This drill belongs to an exam. Hand in the whole exam: {0}', fixedCommand`kafka-lab exam hand-in`]
+    : ['A running drill cannot be handed in. Finish it first: {0}', fixedCommand`kafka-lab drill finish`];
 }
 
 function refusalOf(words: readonly string[], readCall: CallReader): Message | undefined {
   const kind = kindOf(words, readCall);
   if (kind === 'wait' && waitOf(words, readCall) === undefined)
-    return ['Write a duration of at most 30 days, such as: kafka-lab clock advance 2m'];
+    return ['Write a duration of at most 30 days, such as: {0}', fixedCommand`kafka-lab clock advance 2m`];
   if (kind !== 'closed') return undefined;
   const hasSubcommands = ['fault', 'clock', 'broker', 'controller'].includes(words[1]!);
   const command = isScheduled(words, readCall) ? '--after' : words.slice(0, hasSubcommands ? 3 : 2).join(' ');

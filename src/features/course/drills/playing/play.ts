@@ -2,7 +2,7 @@ import { toBytes } from '../../../../base/bytes';
 import type { TimeLimit } from '../../../../base/deadline';
 import { releaseHad, releaseOf } from '../../../../base/oldEffects';
 import type { CommandResult } from '../../../../base/text/commandResult';
-import type { Message, Phrase } from '../../../../base/text/phrase';
+import { fixedCommand, type Message, type Phrase } from '../../../../base/text/phrase';
 import type { CallReader } from '../../../../base/typedCall';
 import { readFileFromDisk } from '../../../../host/files/wholeText';
 import type { Invocation } from '../../../../host/interfaces/processes';
@@ -167,7 +167,7 @@ export class Play {
     if (request.kind === 'repair') return this.repair(request, words);
     if (request.kind === 'diagnose') {
       this.state.diagnoses = request.diagnoses;
-      return ['Noted. You can change the diagnosis until: kafka-lab drill finish'];
+      return ['Noted. You can change the diagnosis until: {0}', fixedCommand`kafka-lab drill finish`];
     }
     const application = this.application(request.name);
     if (request.verb === 'stop') application.state = 'stopped';

@@ -1,5 +1,5 @@
 import { err, ok, type Result } from '../../../../base/result';
-import type { Message } from '../../../../base/text/phrase';
+import { fixedCommand, type Message } from '../../../../base/text/phrase';
 import { isNodeId } from '../../../../sim/model/nodeIds';
 import type { RepairTarget } from '../../../../sim/operations/repairs';
 
@@ -28,13 +28,16 @@ export function parseRequest([kind, ...words]: readonly string[]): Result<Reques
     const target = repairTargetOf(words);
     return target
       ? ok({ kind, target })
-      : err(['Write disk ID, or link ID PEER, such as: kafka-lab drill repair link 1 2']);
+      : err(['Write disk ID, or link ID PEER, such as: {0}', fixedCommand`kafka-lab drill repair link 1 2`]);
   }
   if (kind === 'app') {
     const [verb, name] = words;
     if ((verb === 'start' || verb === 'stop') && name !== undefined && words.length === 2)
       return ok({ kind, verb, name });
-    return err(['Write start or stop, and the name of an application. See them: kafka-lab drill apps']);
+    return err([
+      'Write start or stop, and the name of an application. See them: {0}',
+      fixedCommand`kafka-lab drill apps`,
+    ]);
   }
   const diagnoses = words.map((word): Diagnosis => {
     const [cause = '', ...where] = word.split(':');

@@ -1,5 +1,6 @@
 import { array, custom, is, number, object, string, unknown } from 'valibot';
 import { thisRelease, unnamedReleases } from '../../../../base/oldEffects';
+import { fixedCommand } from '../../../../base/text/phrase';
 import { Box } from '../../../../host/box/box';
 import { ClusterFileError, withFileErrors } from '../../../../host/files/fileErrors';
 import { requireTrusted } from '../../../../host/files/ownership';
@@ -115,7 +116,8 @@ export class RunningDrill {
     const moved = next && new RunningDrill(context, next, /* isFromNextFile */ true);
     if (moved && moved.play.position === next.position) return moved;
     const record = recordIn(path);
-    if (!record) throw new ClusterFileError(['{0} is damaged. End the drill: kafka-lab drill quit', path]);
+    if (!record)
+      throw new ClusterFileError(['{0} is damaged. End the drill: {1}', path, fixedCommand`kafka-lab drill quit`]);
     return new RunningDrill(context, record);
   }
 
@@ -221,7 +223,8 @@ function demandsOf(catalog: DrillCatalog, { incidents }: Scenario, language: str
 }
 
 function requireRunningDrill(home: string): void {
-  if (!isDrillRunning()) throw new CliRefusal(['No drill is running. Start one: kafka-lab drill start']);
+  if (!isDrillRunning())
+    throw new CliRefusal(['No drill is running. Start one: {0}', fixedCommand`kafka-lab drill start`]);
   requireTrusted(clusterFileIn(drillFolder(home)), home);
 }
 

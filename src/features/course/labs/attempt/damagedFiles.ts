@@ -11,6 +11,7 @@ import type { StateFile } from '../../../../storage/files/stateFile';
 import { startedLabIds } from '../../../../storage/locations/clusterPaths';
 import { keepBrokenCluster } from '../../../../storage/store/clusterFile';
 import type { CliContext } from '../../../common/command/context';
+import { suggested } from '../../../common/command/hints/suggestedCommand';
 import { localized } from '../../../common/command/language';
 import { bundledLabPath, type LabFile } from '../catalog/labCatalog';
 import { bestAttemptFile } from '../handIns/bestAttempt';
@@ -45,9 +46,9 @@ function damageOf({ home, packageFolder }: CliContext, id: string): Message | un
   const builtIn = () => bundledLabPath(packageFolder, id);
   const [text] = progress.state || progress.isDamaged ? damagedTexts(folder, builtIn) : [];
   if (text !== undefined)
-    return ['{0} is damaged. Go on with the lab: kafka-lab lab start {1}', text, builtIn() ? id : 'FILE'];
+    return ['{0} is damaged. Go on with the lab: {1}', text, suggested`kafka-lab lab start ${builtIn() ? id : 'FILE'}`];
   return progress.isDamaged
-    ? ['{0} is damaged. Go on with the lab: kafka-lab lab start {1}', progress.path, id]
+    ? ['{0} is damaged. Go on with the lab: {1}', progress.path, suggested`kafka-lab lab start ${id}`]
     : undefined;
 }
 
@@ -85,7 +86,11 @@ export function repairLab(context: CliContext, { path: file, lab }: LabFile, lan
   if (!stored.state && !stored.isDamaged) return;
   if (stored.isDamaged) folder.requireNoUserFilesToOverwrite();
   const refusal = (path: string) =>
-    new ClusterFileError(['{0} is damaged. Repair it, or begin again: kafka-lab lab start {1} --again', path, id]);
+    new ClusterFileError([
+      '{0} is damaged. Repair it, or begin again: {1}',
+      path,
+      suggested`kafka-lab lab start ${id} --again`,
+    ]);
   for (const path of damagedTexts(folder, () => file)) {
     const copy = textsOf(file).find(({ name }) => name === basename(path));
     // The answers and points belong to the steps of the text with which the lab began.

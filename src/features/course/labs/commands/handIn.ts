@@ -1,4 +1,5 @@
 import { printEnvelope } from '../../../../base/text/envelope';
+import { fixedCommand } from '../../../../base/text/phrase';
 import { withFileErrors } from '../../../../host/files/fileErrors';
 import { replaceText } from '../../../../host/files/wholeText';
 import { currentHost } from '../../../../host/host';
@@ -48,7 +49,10 @@ export async function handIn(
     file,
   ]);
   if (startedLabIds(context.home).length > 1)
-    printHintLine(context.streams, localized(context, ['For all your work in one file: kafka-lab lab hand-in --all']));
+    printHintLine(
+      context.streams,
+      localized(context, ['For all your work in one file: {0}', fixedCommand`kafka-lab lab hand-in --all`]),
+    );
 }
 
 /**

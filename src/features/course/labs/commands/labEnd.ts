@@ -1,5 +1,5 @@
 import type { Paint } from '../../../../base/text/paint';
-import type { Phrase, Translator } from '../../../../base/text/phrase';
+import { fixedCommand, type Phrase, type Translator } from '../../../../base/text/phrase';
 import type { CliContext } from '../../../common/command/context';
 import { isAtCoursePrompt } from '../../../common/command/hints/shellOffer';
 import type { LabAttempt } from '../attempt/labAttempt';
@@ -37,7 +37,12 @@ export function printLabEnd(printer: EndPrinter, context: CliContext): void {
   ]);
   if (isAtCoursePrompt()) return;
   const dueCount = dueCards(progress, context.wallClock()).length;
-  if (dueCount > 0) printer.print(['Missed questions to review: {0}    Review them: kafka-lab lab review', dueCount]);
+  if (dueCount > 0)
+    printer.print([
+      'Missed questions to review: {0}    Review them: {1}',
+      dueCount,
+      fixedCommand`kafka-lab lab review`,
+    ]);
   const [current, ...later] = labsFrom(courseLabs(context.packageFolder, 'en'), id);
   const unfinished = withLabProgress(context, later)
     .filter(({ state }) => state !== 'done')
@@ -49,8 +54,9 @@ export function printLabEnd(printer: EndPrinter, context: CliContext): void {
   // A learner on the core path gets only the next lab of that path.
   const next = nextCore ?? unfinished[0];
   printer.print([
-    'The next one: {0}    Leave the lab: kafka-lab lab quit',
+    'The next one: {0}    Leave the lab: {1}',
     next ? startCommand(next) : 'kafka-lab lab list',
+    fixedCommand`kafka-lab lab quit`,
   ]);
   const number = current?.number;
   if (!nextCore && number !== undefined && next?.number !== undefined && next.number !== number + 1)
@@ -61,7 +67,7 @@ function printEndOfCorePath(printer: EndPrinter, place: Phrase): void {
   printer.print(
     '',
     printer.paint.heading(printer.translate(place)),
-    ['Practise its commands from memory: kafka-lab practice'],
-    ['More labs: kafka-lab lab list    Leave the lab: kafka-lab lab quit'],
+    ['Practise its commands from memory: {0}', fixedCommand`kafka-lab practice`],
+    ['More labs: {0}    Leave the lab: {1}', fixedCommand`kafka-lab lab list`, fixedCommand`kafka-lab lab quit`],
   );
 }

@@ -1,4 +1,5 @@
 import { LimitReached } from '../../../../base/jvm/limit';
+import { fixedCommand } from '../../../../base/text/phrase';
 import { rewrittenText } from '../../../../base/text/rewrittenText';
 import { UnknownEncoding } from '../../../../base/text/unknownEncoding';
 import { charactersOf, userText, withPlainLines, withPlainSpaces } from '../../../../base/text/userText';
@@ -43,7 +44,7 @@ function readLabBytes(path: string): Uint8Array {
     const { code, message } = error as SystemError;
     throw new UnreadableLab(
       code === 'ENOENT'
-        ? ['There is no file {0}. See the labs with: kafka-lab lab list', path]
+        ? ['There is no file {0}. See the labs with: {1}', path, fixedCommand`kafka-lab lab list`]
         : ['{0} cannot be read: {1}', path, code === 'EISDIR' ? ['it is a folder'] : message],
     );
   }

@@ -43,7 +43,9 @@ export function requireAttempt(context: CliContext): LabAttempt {
   if (!attempt)
     throw new CliRefusal(
       withOtherFolders(context, [
-        'No lab is active here. List the labs: kafka-lab lab list    Start one: kafka-lab lab start 1',
+        'No lab is active here. List the labs: {0}    Start one: {1}',
+        fixedCommand`kafka-lab lab list`,
+        fixedCommand`kafka-lab lab start 1`,
       ]),
     );
   return attempt.withLanguage(context.chosenLanguage ?? attempt.progress.language);
@@ -266,14 +268,15 @@ export function quit(context: CliContext, { format }: FormatOption): void {
   // Without the option, the list would follow the locale again.
   const option = language === (context.language ?? 'en') ? '' : ` --lang ${language}`;
   if (progressOfLab(home, id)?.finishedMs)
-    return context.out(translate(['You left the finished lab. Choose the next one: kafka-lab lab list']) + option);
+    return context.out(
+      translate(['You left the finished lab. Choose the next one: {0}', fixedCommand`kafka-lab lab list`]) + option,
+    );
   context.out(
-    translate([
+    translate(
       pathExists(clusterFileIn(home))
-        ? 'Your own cluster is back. Go on with the lab: kafka-lab lab start {0}'
-        : 'You left the lab. To continue it: kafka-lab lab start {0}',
-      id,
-    ]),
+        ? ['Your own cluster is back. Go on with the lab: {0}', suggested`kafka-lab lab start ${id}`]
+        : ['You left the lab. To continue it: {0}', suggested`kafka-lab lab start ${id}`],
+    ),
   );
   return undefined;
 }

@@ -46,7 +46,7 @@ export function* currentTrackLines(labs: readonly ListedLab[], canvas: Canvas, n
   const head = (['Other tracks', 'Labs', 'Progress'] as const).map((name) => translate([name]));
   yield* tableLines(paint, head, () => rows, columns);
   yield* reviewNotes(labs, nowMs).map(translate);
-  const allTitles = paint.faint(translate(['All titles: kafka-lab lab list --all']));
+  const allTitles = paint.faint(translate(['All titles: {0}', fixedCommand`kafka-lab lab list --all`]));
   yield `${paint.heading(translate(nextAction(current)))}    ${allTitles}`;
 }
 
@@ -126,7 +126,9 @@ function nextAction(next: ListedLab): Phrase {
 
 function reviewNotes(labs: readonly ListedLab[], nowMs: number): readonly Phrase[] {
   const count = labs.flatMap(({ progress }) => dueCards(progress, nowMs)).length;
-  return count > 0 ? [['Missed questions to review: {0}    Review them: kafka-lab lab review', count]] : [];
+  return count > 0
+    ? [['Missed questions to review: {0}    Review them: {1}', count, fixedCommand`kafka-lab lab review`]]
+    : [];
 }
 
 function minutesOf(labs: readonly ListedLab[]): number {

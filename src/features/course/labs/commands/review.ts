@@ -1,6 +1,6 @@
 import { printEnvelope } from '../../../../base/text/envelope';
 import { loadPaint } from '../../../../base/text/paint';
-import type { Phrase } from '../../../../base/text/phrase';
+import { fixedCommand, type Phrase } from '../../../../base/text/phrase';
 import type { ReviewCard } from '../../../../storage/files/labProgress';
 import { startedLabIds } from '../../../../storage/locations/clusterPaths';
 import { equalsStoredValue } from '../../../common/checks/check';
@@ -58,7 +58,7 @@ export async function review(context: CliContext, words: readonly string[], { fo
       if (printer.isBesideGuide) return printer.print(['The guide shows the question.']);
       printer.printMissedQuestion(card, question, situation);
       if (!context.isInteractive)
-        return printer.print('', ['Answer: kafka-lab lab review {0}', answerPlaceholder(question)]);
+        return printer.print('', ['Answer: {1} {0}', answerPlaceholder(question), fixedCommand`kafka-lab lab review`]);
       input = await askQuestion(context, question, printer.translate);
       if (input === undefined) return undefined;
     }

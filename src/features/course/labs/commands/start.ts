@@ -1,6 +1,6 @@
 import type { ProfileId } from '../../../../base/profiles/profile';
 import { translatorFor } from '../../../../base/text/language';
-import { type Phrase, verbatim } from '../../../../base/text/phrase';
+import { fixedCommand, type Phrase, verbatim } from '../../../../base/text/phrase';
 import { absolutePath, unseededRandom } from '../../../../host/process/commandState';
 import { progressFileIn } from '../../../../storage/files/labProgress';
 import { setActiveLab } from '../../../../storage/locations/clusterPaths';
@@ -133,7 +133,7 @@ function findLabFile(context: CliContext, name: string): LabFile {
     const lab = (state || isDamaged) && folder.lab(state?.language ?? 'en');
     if (lab) return { path: folder.markdownPath, lab };
     requireIntactLab(context, name);
-    throw new CliRefusal(['There is no lab {0}. See the labs: kafka-lab lab list', name]);
+    throw new CliRefusal(['There is no lab {0}. See the labs: {1}', name, fixedCommand`kafka-lab lab list`]);
   }
   return readLabFile(name);
 }

@@ -1,6 +1,6 @@
 import { printEnvelope } from '../../../../base/text/envelope';
 import { loadPaint } from '../../../../base/text/paint';
-import { english, type Message, type Phrase } from '../../../../base/text/phrase';
+import { english, fixedCommand, type Message, type Phrase } from '../../../../base/text/phrase';
 import { escapeControls } from '../../../../base/text/visible';
 import { absolutePath } from '../../../../host/process/commandState';
 import { writeOutput } from '../../../common/command/arguments/outputFile';
@@ -76,7 +76,7 @@ function formatOf({ format, out }: ReportOptions): Format {
 function whyNoResult({ hasUnreadable, practice }: HandedInWork): Message {
   if (hasUnreadable) return ['No hand-in has a result. The lines above give the reasons'];
   if (practice.length > 0) return ['The hand-ins contain only practice. Add --by person'];
-  return ['There is no hand-in. A learner writes one with: kafka-lab lab hand-in'];
+  return ['There is no hand-in. A learner writes one with: {0}', fixedCommand`kafka-lab lab hand-in`];
 }
 
 /** The tables wait for a key if they would push the missed questions off the screen. */

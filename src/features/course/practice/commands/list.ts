@@ -1,6 +1,7 @@
 import { groupBy } from '../../../../base/protocol/perTopic';
 import { padEnd, wrapLine } from '../../../../base/text/columns';
 import { printEnvelope } from '../../../../base/text/envelope';
+import { fixedCommand } from '../../../../base/text/phrase';
 import type { CliContext } from '../../../common/command/context';
 import { printHintLine } from '../../../common/command/hints/hint';
 import { localized, userLanguage } from '../../../common/command/language';
@@ -32,8 +33,9 @@ export function listExercises(context: CliContext, names: readonly string[], { f
     }
   }
   const count = (wanted: string) => rows.filter(({ state }) => state === wanted).length;
-  const sentence = 'Due: {0}, new: {1}, learned: {2}. Begin a round: kafka-lab practice [SUBJECT]';
-  context.out(localized(context, [sentence, count('due'), count('new'), count('learned')]));
+  const sentence = 'Due: {0}, new: {1}, learned: {2}. Begin a round, also for a subject: {3}';
+  const command = fixedCommand`kafka-lab practice`;
+  context.out(localized(context, [sentence, count('due'), count('new'), count('learned'), command]));
 }
 
 /** `lab review` has the same schedule, so it reminds the learner of practice. */
@@ -42,6 +44,6 @@ export function mentionDueExercises(context: CliContext): void {
   if (count > 0)
     printHintLine(
       context.streams,
-      localized(context, ['Exercises that are due: {0}. Repeat them: kafka-lab practice', count]),
+      localized(context, ['Exercises that are due: {0}. Repeat them: {1}', count, fixedCommand`kafka-lab practice`]),
     );
 }

@@ -3,7 +3,7 @@ import { printEnvelope } from '../../../../base/text/envelope';
 import { translatorFor } from '../../../../base/text/language';
 import { markdownLines } from '../../../../base/text/markdownLines';
 import { loadPaint, type Paint } from '../../../../base/text/paint';
-import { english, type Phrase, type Translator } from '../../../../base/text/phrase';
+import { english, fixedCommand, type Phrase, type Translator } from '../../../../base/text/phrase';
 import { isPractising } from '../../../../storage/locations/practiceFolder';
 import type { CliContext } from '../../../common/command/context';
 import { forLearner } from '../../../common/command/hints/promptWords';
@@ -148,7 +148,11 @@ export class RoundPrinter {
     }
     const questionCount = dueQuestions(context).length;
     if (questionCount > 0)
-      this.print(['Questions of labs that are due: {0}. Answer them: kafka-lab lab review', questionCount]);
+      this.print([
+        'Questions of labs that are due: {0}. Answer them: {1}',
+        questionCount,
+        fixedCommand`kafka-lab lab review`,
+      ]);
   }
 
   printEndOfAll(): void {
@@ -157,7 +161,10 @@ export class RoundPrinter {
     this.print(
       progress.later === 0
         ? ['You have learned all exercises of this set. Further rounds only repeat them.']
-        : ['You have tried all exercises of this set, and none is due. See when they return: kafka-lab practice list'],
+        : [
+            'You have tried all exercises of this set, and none is due. See when they return: {0}',
+            fixedCommand`kafka-lab practice list`,
+          ],
     );
   }
 

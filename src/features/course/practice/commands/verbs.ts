@@ -52,7 +52,7 @@ async function goOn(round: Round, printer: RoundPrinter): Promise<void> {
   if (await round.goOn()) return printer.printExercise();
   printer.printSummary();
   printer.printEndOfAll();
-  if (!isAtCoursePrompt()) printer.print(['Another round: kafka-lab practice']);
+  if (!isAtCoursePrompt()) printer.print(['Another round: {0}', fixedCommand`kafka-lab practice`]);
 }
 
 function judge(round: Round, printer: RoundPrinter, answer?: string): Verdict {
@@ -125,7 +125,7 @@ const leave = verb(async (round, printer) => {
   if (round.isLast && round.item.isDone && printer.waits) return void (await goOn(round, printer));
   round.leave();
   printer.printSummary();
-  printer.print(['You have left the round. To go on with it: kafka-lab practice']);
+  printer.print(['You have left the round. To go on with it: {0}', fixedCommand`kafka-lab practice`]);
 });
 
 export const quit: Verb = async (context, options) => {

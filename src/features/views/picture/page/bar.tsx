@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import type { Phrase } from '../../../../base/text/phrase';
+import { fixedCommand, type Phrase } from '../../../../base/text/phrase';
 import { isStepwise } from '../step';
 import { useClusterTime } from './clusterTime';
 import { healthOf } from './health';
@@ -20,7 +20,11 @@ interface BarProps extends Setting {
 }
 
 function advanceBy(seconds: number): MenuItem {
-  const hint: Phrase = ['Move the clock of the cluster by {0} s (kafka-lab clock advance {0}s).', seconds];
+  const hint: Phrase = [
+    'Move the clock of the cluster by {0} s ({1}).',
+    seconds,
+    fixedCommand`kafka-lab clock advance ${seconds}s`,
+  ];
   return { label: `+${seconds} s`, action: { name: 'advance', id: seconds }, hint };
 }
 
@@ -29,7 +33,11 @@ const advance = advanceBy(10);
 
 const clusterItems: readonly MenuItem[] = [
   ...[1, 10, 30].map(advanceBy),
-  { label: ['Step'], action: { name: 'step' }, hint: ['Let one follower fetch once (kafka-lab clock step).'] },
+  {
+    label: ['Step'],
+    action: { name: 'step' },
+    hint: ['Let one follower fetch once ({0}).', fixedCommand`kafka-lab clock step`],
+  },
   {
     label: ['Elect'],
     action: { name: 'elect' },
@@ -38,7 +46,7 @@ const clusterItems: readonly MenuItem[] = [
   {
     label: ['Undo'],
     action: { name: 'undo' },
-    hint: ['Undo the last command that changed the cluster (kafka-lab undo).'],
+    hint: ['Undo the last command that changed the cluster ({0}).', fixedCommand`kafka-lab undo`],
   },
 ];
 

@@ -1,4 +1,4 @@
-import type { Phrase } from '../../../../base/text/phrase';
+import { fixedCommand, type Phrase } from '../../../../base/text/phrase';
 import type { SceneBroker } from '../scene';
 import { brokerStatus, describeBroker, isCutOff, processName } from './descriptions';
 import { Menu } from './menu';
@@ -29,15 +29,20 @@ function troubleOf(broker: SceneBroker, isQuestionOpen: boolean): Phrase | undef
 }
 
 const actionHints = {
-  stop: 'Shut broker {0} down cleanly. Other brokers take over its partitions first (kafka-lab broker stop {0}).',
-  kill: 'Kill broker {0}. The cluster notices later (kafka-lab broker kill {0}).',
-  'power off': 'Cut the power. Broker {0} loses the records that are only in memory (kafka-lab fault power-off {0}).',
-  pause: 'Freeze broker {0}, like a long garbage collection (kafka-lab fault pause {0}).',
-  slow: 'Broker {0} stops fetching, so it falls behind (kafka-lab fault slow-follower {0}).',
-  repair: 'End the faults of broker {0} (kafka-lab fault clear {0}).',
-  start: 'Start broker {0}. It joins and catches up (kafka-lab broker start {0}).',
-  resume: 'Resume broker {0} (kafka-lab fault resume {0}).',
+  stop: ['Shut broker {0} down cleanly. Other brokers take over its partitions first ({1}).', 'broker', 'stop'],
+  kill: ['Kill broker {0}. The cluster notices later ({1}).', 'broker', 'kill'],
+  'power off': ['Cut the power. Broker {0} loses the records that are only in memory ({1}).', 'fault', 'power-off'],
+  pause: ['Freeze broker {0}, like a long garbage collection ({1}).', 'fault', 'pause'],
+  slow: ['Broker {0} stops fetching, so it falls behind ({1}).', 'fault', 'slow-follower'],
+  repair: ['End the faults of broker {0} ({1}).', 'fault', 'clear'],
+  start: ['Start broker {0}. It joins and catches up ({1}).', 'broker', 'start'],
+  resume: ['Resume broker {0} ({1}).', 'fault', 'resume'],
 } as const;
+
+function hintOf(action: keyof typeof actionHints, id: number): Phrase {
+  const [sentence, group, verb] = actionHints[action];
+  return [sentence, id, fixedCommand`kafka-lab ${group} ${verb} ${id}`];
+}
 
 function actionsFor({ process, fault, hasLostPower }: SceneBroker): readonly (keyof typeof actionHints)[] {
   if (process === 'running')
@@ -74,7 +79,7 @@ export function Broker({ role, isStale, isLeader, shown, onAction, isQuestionOpe
   const items = actionsFor(broker).map((action) => ({
     label: [action] as const,
     action: { name: action, id },
-    hint: [actionHints[action], id] as const,
+    hint: hintOf(action, id),
   }));
   // The long label of a silent broker needs all the room.
   const isSilent = broker.state === 'silent';

@@ -1,5 +1,5 @@
 import { acksText } from '../../../../base/text/acksText';
-import { countPhrase, type Phrase } from '../../../../base/text/phrase';
+import { countPhrase, fixedCommand, type Phrase } from '../../../../base/text/phrase';
 import { brokersPhrase } from '../../../../sim/story/basicEvents';
 import type { SceneBroker as Broker, Scene, ScenePartition, SceneRecord } from '../scene';
 import { nameOf } from '../step';
@@ -25,7 +25,7 @@ export function processName({ process, hasExited }: Pick<Broker, 'process' | 'ha
 }
 
 function withExitHint(description: Phrase, id: number): Phrase {
-  return ['{0} Its process ended itself with an error. Read why: kafka-lab log {1}', description, id];
+  return ['{0} Its process ended itself with an error. Read why: {1}', description, fixedCommand`kafka-lab log ${id}`];
 }
 
 /** Describes a broker: its process, and its state in the cluster. */

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { countPhrase, type Phrase } from '../../../../base/text/phrase';
+import { countPhrase, fixedCommand, type Phrase } from '../../../../base/text/phrase';
 import type { Scene, ScenePartition } from '../scene';
 import { nameOf } from '../step';
 import { isrPhrase, recordText } from './captions';
@@ -108,7 +108,7 @@ export function Partition(props: PartitionProps & Opening) {
 const toleranceItems = {
   tolerance: {
     label: ['count the failures'],
-    hint: 'The fewest that stop writes or lose a record (kafka-lab tolerance {0}).',
+    hint: 'The fewest that stop writes or lose a record ({1}).',
   },
   accident: {
     label: ['play the accident'],
@@ -122,7 +122,11 @@ function ToleranceMenu({ partition, partitionActions, onAction }: PartitionProps
   const items = partitionActions.map((name) => ({
     label: toleranceItems[name].label,
     action: { name, id: partition.partition, topic: partition.topic },
-    hint: [toleranceItems[name].hint, nameOf(partition)] as const,
+    hint: [
+      toleranceItems[name].hint,
+      nameOf(partition),
+      fixedCommand`kafka-lab tolerance ${nameOf(partition)}`,
+    ] as const,
   }));
   return (
     <div class="tolerance">
