@@ -26,6 +26,11 @@ test('the script of docs/guide/scripts.md is a test with this golden file, and b
   expect(runWith({ 'crash.sh': script! }, lines)).toEqual({ stdout: golden, stderr: '', exitCode: 0 });
 });
 
+test('the five examples of docs/guide/scripts.md pass', () => {
+  const answer = runWith({ 'errors.sh': blocksIn('bash')[0]! }, 'kafka-lab test errors.sh');
+  expect(answer).toEqual({ stdout: expect.stringContaining('1 passed, 0 failed'), stderr: '', exitCode: 0 });
+});
+
 test('the set-up of docs/guide/scripts.md gives a script what it needs', () => {
   const shorten =
     'kafka-topics.sh --zookeeper $ZOOKEEPER --describe --topic $1 && ssh kafka2 sudo systemctl stop kafka';
