@@ -76,7 +76,7 @@ export function noteMissingFile({ watch }: Context, message: string, path: strin
 
 /** For a program of a library, which has no other sign for a missing file than its message. */
 export function noteMissingFileIn(context: Context, errors: string): void {
-  const line = errors.split('\n').find((each) => each.includes('No such file or directory'));
+  const line = errors.split('\n').find((each) => /no such file or directory/i.test(each));
   const path = line && context.watch?.step.words.slice(1).findLast((word) => line.includes(word));
   if (line) noteMissingFile(context, line, path);
 }
@@ -84,7 +84,7 @@ export function noteMissingFileIn(context: Context, errors: string): void {
 /** A script that discards the message about a missing file, as with `2>/dev/null` or `grep -s`, is ready for that. */
 export function noteComplaint(context: Context): void {
   const step = context.watch?.step;
-  if (!step?.missingFile || context.channels.get(2) === nullChannel) return;
+  if (!step?.missingFile || (context.channels.get(2) ?? nullChannel) === nullChannel) return;
   const { message, path } = step.missingFile;
   step.missingFile = undefined;
   const problem = { severity: 'missing-input', kind: 'MissingInput', message, missingFile: path } as const;

@@ -76,12 +76,25 @@ function ls(args: readonly string[]): Call {
   return { args: args.filter((word) => !word.startsWith('--color')), correct };
 }
 
+/** just-bash prints the message about a missing file among the sums. */
+function checksum(args: readonly string[]): Call {
+  const complaint = /^\w+sum: .*: No such file or directory\n/gm;
+  const correct = (outcome: Outcome) => ({
+    ...withOutput((text) => text.replace(complaint, ''))(outcome),
+    errors: outcome.errors + (toText(outcome.output).match(complaint)?.join('') ?? ''),
+  });
+  return { args, correct };
+}
+
 const corrections: Readonly<Record<string, (args: readonly string[]) => Call>> = {
   dirname: (args) => ({ args: args.map((word) => word.replace(/^\/+$/, '/.')) }),
   expr,
   ls,
+  md5sum: checksum,
   nl,
   paste,
+  sha1sum: checksum,
+  sha256sum: checksum,
   stat,
 };
 

@@ -88,7 +88,7 @@ describe('an error with the exit code 0', () => {
 describe('a missing file', () => {
   test.each([
     ...['cat none', 'grep a none', 'sed 1d none', 'awk 1 none', 'jq . none', 'cp none b', 'ls none', 'rm none'],
-    ...['cd none', '. ./none', 'read -r a < none', 'echo a > none/b'],
+    ...['nl none', 'md5sum none', 'cd none', '. ./none', 'read -r a < none', 'echo a > none/b'],
   ])('is an error of %s', async (line) => {
     expect(await resultOf(line)).toMatchObject({ reason: 'a file is missing', failure: { line: 2 } });
   });
