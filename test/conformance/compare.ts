@@ -2,6 +2,7 @@ import { condense, isCause } from '../../src/features/course/labs/masks/condense
 import { maskOutput } from '../../src/features/course/labs/masks/masks';
 import { topicsPlacedAtRandom } from '../../src/features/course/labs/masks/placedAtRandom';
 import { RandomIds } from '../../src/features/course/labs/masks/randomIds';
+import { deprecationOfScript } from '../../src/kafka/tools/broker-api-versions/script';
 import { type ChanceAnswer, chanceAnswers } from './chance';
 import { everyWarningIn, withEachWarningOnce } from './connectionWarnings';
 import { knownDifferences } from './knownDifferences';
@@ -67,7 +68,8 @@ export class Comparison {
     );
     const isAboutAddresses = this.recording.includes('/addresses');
     const comparedLines = (lines: readonly string[]) =>
-      this.comparesCauses ? lines : lines.filter((line) => !isCause(line));
+      // The recorder starts Java directly, so no recording has what Kafka's script prints before that.
+      lines.filter((line) => line !== deprecationOfScript && (this.comparesCauses || !isCause(line)));
     const read = (lines: readonly string[], { exitCode }: Answer, ids: RandomIds) =>
       randomPartsOfCommand
         .reduce<readonly string[]>(

@@ -31,7 +31,7 @@ export const tools: Readonly<Record<string, () => Promise<Tool>>> = {
     (await import('./preferred-replica-election/run')).preferredReplicaElection,
   'kafka-features': async () => (await import('./features/run')).features,
   'kafka-cluster': async () => (await import('./cluster/run')).cluster,
-  'kafka-broker-api-versions': async () => (await import('./broker-api-versions/run')).brokerApiVersions,
+  'kafka-broker-api-versions': async () => (await import('./broker-api-versions/script')).script,
   'kafka-storage': async () => (await import('./storage/run')).storage,
   'kafka-metadata-quorum': async () => (await import('./metadata-quorum/run')).metadataQuorum,
   'kafka-metadata-shell': async () => (await import('./metadata-shell/run')).metadataShell,

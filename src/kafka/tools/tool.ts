@@ -16,6 +16,8 @@ import type { Servers } from './servers/servers';
 export interface ToolCall {
   readonly argv: readonly string[];
   readonly profile: Profile;
+  /** kafka-run-class has started the tool's class, so its own script has not run. */
+  readonly skipsScript?: true;
   /** The text of a file, or undefined if it cannot be read. Java reads properties as ISO-8859-1 (`latin1`). */
   readFile(path: string, encoding?: 'utf8' | 'latin1'): string | undefined;
 }

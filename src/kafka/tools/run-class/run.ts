@@ -45,7 +45,9 @@ export function runClass(
     const found = findTool(classes[mainClass]!, context);
     // The tool gets the same context, but only the arguments after the class name.
     if (typeof found !== 'string')
-      return (await found)(Object.create(context, { argv: { value: argv } }) as ToolContext);
+      return (await found)(
+        Object.create(context, { argv: { value: argv }, skipsScript: { value: true } }) as ToolContext,
+      );
     context.reportProblem?.({ missing: found, isIn: () => false });
     context.err(found);
     return 1;
