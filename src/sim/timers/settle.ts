@@ -175,7 +175,8 @@ export class PendingBrokerWork {
   /** Does the collected work. The affected followers fetch, unless a throttle or a fault holds them back. */
   settle(turn: Turn): void {
     const { hasNewController } = this.connections;
-    if (hasNewController || this.changedBrokers.size > 0) updateControllerSearches(turn, hasNewController);
+    if (hasNewController || this.changedBrokers.size > 0 || this.isLinkRepaired)
+      updateControllerSearches(turn, hasNewController);
     this.connections.updateAddressFaults(turn);
     if (this.isLinkRepaired) for (const { id } of turn.nodes().filter(isBroker)) this.recoveredBrokers.add(id);
     for (const broker of this.recoveredBrokers) turn.brokersToCatchUp.add(broker);

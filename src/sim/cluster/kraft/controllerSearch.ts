@@ -5,6 +5,7 @@ import { hasOldEffect } from '../../../base/oldEffects';
 import { type ClusterNode, noLeader } from '../../model/cluster';
 import { containerNetworkOf } from '../../model/containerNetwork';
 import { type FaultOf, parseFault } from '../../model/faults';
+import { isLinked } from '../../model/linkedNodes';
 import { isController, listedVoterIds } from '../../model/liveness';
 import { controllerPort, portsIn } from '../../model/ports';
 import { faultRecord } from '../../model/records';
@@ -18,7 +19,7 @@ const bootstrapConfig = 'controller.quorum.bootstrap.servers';
 
 /**
  * Starts the fault `unfound-controller` for each broker that cannot find the active controller, and ends it for the
- * others. Call it after an election, and after the start of a process.
+ * others. Call it after an election, after the start of a process, and after the repair of a link.
  */
 export function updateControllerSearches(turn: Turn, hasElection: boolean): void {
   if (!turn.controller.quorum.brokersUseKraft || hasOldEffect(turn, 'brokerFindsAnyController')) return;
@@ -49,17 +50,28 @@ function findsNoLeader(
   hasElection: boolean,
 ): boolean {
   if (!hasElection && !search && !isNew(view, broker)) return false;
-  const isRunning = (id: number) => view.node(id)?.process === 'running';
   const asked = askedControllers(view, broker);
-  if (asked.some(isRunning)) return false;
+  if (asked.some((id) => canNameLeader(view, id, broker))) return false;
   // An address without any controller is a fault of its own.
   if (isNew(view, broker)) return asked.length > 0;
   const last = search ? { id: search.lastLeader, sinceMs: 0 } : previousLeader(view);
   if (last.id === noLeader) return false;
-  if (!isRunning(last.id)) return true;
+  if (!canNameLeader(view, last.id, broker)) return true;
   if (view.profile.keepsAskingLastLeader || hasOldEffect(view, 'brokerFindsUnlistedController')) return false;
   // Once a fetch from that leader has timed out, only a restart lets the broker try it again.
   return view.node(last.id)!.processSinceMs > Math.max(last.sinceMs, broker.processSinceMs);
+}
+
+/** A controller must hear of the leader from another voter, and the broker must reach it. */
+function canNameLeader(view: ClusterView, id: number, broker: ClusterNode): boolean {
+  if (view.node(id)?.process !== 'running') return false;
+  const activeId = view.activeController().id;
+  const hearsVoter = voters(view).some(
+    (other) => other.id !== id && other.process === 'running' && isLinked(view, id, other.id),
+  );
+  // A broker that is cut off from the leader itself has that fault already.
+  const reachesBroker = isLinked(view, broker.id, id) || !isLinked(view, broker.id, activeId);
+  return id === activeId || (hearsVoter && reachesBroker);
 }
 
 /** A broker that has never registered knows no leader (KafkaRaftClient.pollUnattachedCommon). */

@@ -32,6 +32,16 @@ describe('a broker that names only one controller', () => {
     await user.ok('kafka-lab verify');
   });
 
+  test.each([['101'], ['101 102', '101 103']])(
+    'is fenced after fault cut %s, and returns with the link',
+    async (...cuts) => {
+      const { user, isrAfter } = await clusterWith(bootstrapServers(first));
+      expect(await isrAfter(...cuts.map((cut) => `kafka-lab fault cut ${cut}`), aMinute)).toBe('1,2');
+      expect(await isrAfter('kafka-lab fault clear', aMinute)).toBe('1,2,4');
+      await user.ok('kafka-lab verify');
+    },
+  );
+
   test('returns after a restart with more controllers', async () => {
     const { user, isrAfter } = await clusterWith(bootstrapServers(first));
     user.write('b4', brokerFile(bootstrapServers(first, second)));
