@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander';
 import { homeLayouts } from '../base/profiles/homeLayouts';
-import { defaultProfileId, profiles } from '../base/profiles/profiles';
+import { defaultProfileId } from '../base/profiles/profiles';
 import { printNoticeForNodes } from '../features/advice/explain/hints/notices';
 import type { CliContext } from '../features/common/command/context';
 import { showsHints } from '../features/common/command/hints/hint';
@@ -14,6 +14,7 @@ import { maxNodeId } from '../sim/model/nodeIds';
 import { clockModes } from '../sim/model/time';
 import { invalidValue, keyValue, seedNumber, wholeNumber } from './arguments';
 import { example } from './help';
+import { profileOption } from './profileOption';
 
 /** `kafka-lab init`: makes the cluster's file. */
 export function addInitCommand(program: Command, context: CliContext): void {
@@ -21,11 +22,7 @@ export function addInitCommand(program: Command, context: CliContext): void {
     .command('init')
     .purpose('changes')
     .description('create a new cluster')
-    .addOption(
-      new Option('--profile <profile>', "Kafka's version and mode")
-        .choices(Object.keys(profiles))
-        .default(defaultProfileId),
-    )
+    .addOption(profileOption("Kafka's version and mode").default(defaultProfileId))
     .option(
       '--brokers <n>',
       'number of brokers; their ids skip 101 to 199, which the controllers get',

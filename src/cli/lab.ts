@@ -1,5 +1,4 @@
 import { type Command, Option } from 'commander';
-import { profiles } from '../base/profiles/profiles';
 import { languageCodes } from '../base/text/language';
 import { type CliContext, CliUsageError } from '../features/common/command/context';
 import { requireInstalledTool } from '../features/common/command/installedTool';
@@ -11,6 +10,7 @@ import type { RecordOptions } from '../features/waysIn/scripts/recording/recordL
 import { formatOption, invalidValue, refuseUnknownSubcommand, wholeNumber } from './arguments';
 import { cliHelp } from './completion';
 import { example } from './help';
+import { profileOption } from './profileOption';
 
 /** `kafka-lab lab`: the commands for learners and authors. Each one loads its libraries only when it runs. */
 export function addLabCommand(program: Command, context: CliContext): void {
@@ -148,11 +148,7 @@ function addLearnerCommands(lab: Command, context: CliContext): void {
     .action(async (options) => (await import('../features/course/labs/commands/list')).list(context, options));
   add('start', "begin or continue a lab; all commands then use the lab's cluster", 'kafka-lab lab start 1')
     .argument('<lab>', 'number or id from kafka-lab lab list, or a file')
-    .addOption(
-      new Option('--profile <profile>', "Kafka's version and mode, if the lab supports several").choices(
-        Object.keys(profiles),
-      ),
-    )
+    .addOption(profileOption("Kafka's version and mode, if the lab supports several"))
     .addOption(language())
     .option(
       '--seed <n>',

@@ -1,10 +1,10 @@
-import { type Command, Option } from 'commander';
-import { profileIds } from '../base/profiles/releases';
+import type { Command } from 'commander';
 import type { CliContext } from '../features/common/command/context';
 import type { FormatOption } from '../features/common/command/printing/output';
 import type { StartOptions } from '../features/course/practice/commands/start';
 import { formatOption, wholeNumber } from './arguments';
 import { example } from './help';
+import { profileOption } from './profileOption';
 import { promptOf } from './shell';
 
 const maxSeed = 1_000_000_000;
@@ -31,9 +31,7 @@ export function addPracticeCommand(program: Command, context: CliContext): void 
     .enablePositionalOptions()
     .argument('[subject...]', subjectHelp)
     .option('--seed <number>', 'the same seed gives everyone the same round', wholeNumber(1, maxSeed))
-    .addOption(
-      new Option('--profile <profile>', 'the release of all exercises; default: it changes').choices(profileIds),
-    )
+    .addOption(profileOption('the release of all exercises; default: it changes'))
     .option('--yes', 'run the commands without asking')
     .addOption(formatOption())
     .addHelpText('after', example('kafka-lab practice', 'kafka-lab practice configs elections --seed 42'))

@@ -1,5 +1,4 @@
 import { type Command, Option } from 'commander';
-import { profiles } from '../base/profiles/profiles';
 import { type CliContext, CliUsageError } from '../features/common/command/context';
 import { drillLinks } from '../features/course/drillLinks';
 import { maxLevel } from '../features/course/drills/incident/scenario';
@@ -7,6 +6,7 @@ import { type OpenOptions, open } from '../features/course/share/open';
 import { type ShareOptions, share } from '../features/course/share/share';
 import { wholeNumber } from './arguments';
 import { example } from './help';
+import { profileOption } from './profileOption';
 
 /** `kafka-lab share`: prints a link to the cluster, to a lab or to a drill. */
 export function addShareCommand(program: Command, context: CliContext): void {
@@ -19,7 +19,7 @@ export function addShareCommand(program: Command, context: CliContext): void {
     .option('--drill [drill]', "a drill's number or id; default: the current drill, or the seed chooses")
     .option('--seed <number>', 'with --lab or --drill: chooses the scenario', wholeNumber(1))
     .option('--level <number>', 'with --drill: the level; default: 1', wholeNumber(1, maxLevel))
-    .addOption(new Option('--profile <profile>', "with --lab: Kafka's version and mode").choices(Object.keys(profiles)))
+    .addOption(profileOption("with --lab: Kafka's version and mode"))
     .addHelpText(
       'after',
       example('kafka-lab share', 'kafka-lab share --lab 1', 'kafka-lab share --drill --seed 42 --level 2'),

@@ -1,11 +1,10 @@
 import { type Command, Option } from 'commander';
-import type { ProfileId } from '../base/profiles/profile';
-import { profiles } from '../base/profiles/profiles';
 import { type CliContext, CliUsageError } from '../features/common/command/context';
 import { defaultLimitSeconds } from '../features/common/command/scripts/testedScript';
 import type { TestOptions } from '../features/waysIn/scripts/test';
-import { formatOption, invalidValue, seedNumber, wholeNumber } from './arguments';
+import { formatOption, seedNumber, wholeNumber } from './arguments';
 import { example } from './help';
+import { repeatedProfileOption } from './profileOption';
 
 const maxSeeds = 10_000;
 const maxTimeoutSeconds = 86_400;
@@ -23,11 +22,7 @@ export function addTestCommand(program: Command, context: CliContext): void {
     .option('--update', 'write the output and the errors of each script into NAME.golden')
     .option('--setup <file>', 'run this script before each one, in the same shell and cluster')
     .option('--shell', 'run the named files in your bash, with your real files and programs')
-    .addOption(
-      new Option('--profile <profile>', "run with this version and mode instead of the script's; can be repeated")
-        .choices(Object.keys(profiles))
-        .argParser(profileList),
-    )
+    .addOption(repeatedProfileOption("run with this version and mode instead of the script's; can be repeated"))
     .option('--seeds <n>', 'run with the seeds 1 to n, to find a script that passes by luck', wholeNumber(1, maxSeeds))
     .addOption(
       new Option('--seed <n>', "run with this seed instead of the script's").argParser(seedNumber).conflicts('seeds'),
@@ -56,10 +51,4 @@ export function addTestCommand(program: Command, context: CliContext): void {
       if (paths.length === 0) throw new CliUsageError(["missing required argument '{0}'", 'path']);
       return (await import('../features/waysIn/scripts/test')).runTests(context, paths, { ...options, args });
     });
-}
-
-function profileList(text: string, earlier: readonly ProfileId[] = []): readonly ProfileId[] {
-  if (!Object.hasOwn(profiles, text))
-    throw invalidValue(['Write one of these: {0}.', Object.keys(profiles).join(', ')]);
-  return [...earlier, text as ProfileId];
 }

@@ -1,11 +1,12 @@
 import { type Command, Option } from 'commander';
-import { defaultProfileId, profiles } from '../base/profiles/profiles';
+import { defaultProfileId } from '../base/profiles/profiles';
 import { type AwaitedAcks, failureKinds, goals } from '../features/advice/tolerance/terms';
 import type { ToleranceOptions } from '../features/advice/tolerance/tolerance';
 import { type CliContext, CliUsageError } from '../features/common/command/context';
 import { maxBrokers, maxControllers } from '../sim/cluster/newNodes';
 import { formatOption, invalidValue, keyValue, wholeNumber } from './arguments';
 import { example } from './help';
+import { profileOption } from './profileOption';
 
 /** With more replicas or failures, a search would take minutes. */
 const maxReplicas = 7;
@@ -18,9 +19,7 @@ export function addToleranceCommand(program: Command, context: CliContext): void
       .argParser(wholeNumber(1, maxReplicas))
       .default(3),
     new Option('--config <key=value>', 'a setting of that topic, such as min.insync.replicas=2').argParser(keyValue),
-    new Option('--profile <profile>', "Kafka's version and mode")
-      .choices(Object.keys(profiles))
-      .default(defaultProfileId),
+    profileOption("Kafka's version and mode").default(defaultProfileId),
     new Option('--brokers <n>', 'number of brokers; default: 3, or one for each replica').argParser(
       wholeNumber(1, maxBrokers),
     ),
