@@ -21,6 +21,7 @@ import {
   type WaitOption,
 } from '../features/operations/nodes/processes';
 import { type RestartOptions, restartBrokers } from '../features/operations/nodes/restart';
+import { leaveStopPending } from '../features/operations/servers/stopKafka';
 import type { Role } from '../sim/operations/operation';
 import { afterOption, formatOption, invalidValue, keyValue, nodeId, nodeIds } from './arguments';
 import { example } from './help';
@@ -53,12 +54,15 @@ function addNodeCommands(command: Command, role: Role, context: CliContext): voi
         : 'shut down cleanly (SIGTERM)',
     )
     .option('--no-wait', 'do not wait until the shutdown is complete')
+    // The built-in shell runs this for `kill`.
+    .addOption(new Option('--as-signal').hideHelp())
     .addHelpText('after', example(`kafka-lab ${role} stop ${exampleId}`))
     .addOption(afterOption())
-    .action((ids: readonly number[], { after, ...options }: WaitOption & AfterOption) =>
-      after === undefined
-        ? stopNodes(context, role, ids, options)
-        : runLater(context, { kind: 'stop', role, ids }, after),
+    .action(
+      (ids: readonly number[], { after, asSignal, ...options }: WaitOption & AfterOption & { asSignal?: true }) => {
+        if (after !== undefined) return runLater(context, { kind: 'stop', role, ids }, after);
+        return asSignal && leaveStopPending(context, ids) ? undefined : stopNodes(context, role, ids, options);
+      },
     );
   command
     .command('kill')

@@ -6,7 +6,8 @@ import {
   type TestRequest,
 } from '../base/text/commandResult';
 import { unlessFailed } from '../base/unlessFailed';
-import { currentClusterProblem } from '../features/waysIn/scripts/clusterProblem';
+import { currentClusterProblem, fromCurrentCluster } from '../features/waysIn/scripts/clusterProblem';
+import { missingPartOf } from '../features/waysIn/scripts/missingSetUp';
 import { fileSystem } from '../host/host';
 import type { Environment } from '../host/interfaces/processes';
 import { clusterKindCommand } from '../host/process/dockerNames';
@@ -36,7 +37,8 @@ function isPartOfShell([name, first = '']: readonly string[]): boolean {
 /** Adds what only a test asks for to the result of its command, and passes the result on. */
 export function resultInTest(notes: ResultNotes, exitCode: number, command: RunningCommand): CommandResult {
   const clusterProblem = notes.needsHint ? currentClusterProblem(command) : undefined;
-  const result = { ...notes.resultWith(exitCode), clusterProblem };
+  const missingPart = notes.needsHint ? fromCurrentCluster(command, (view) => missingPartOf(notes, view)) : undefined;
+  const result = { ...notes.resultWith(exitCode), clusterProblem, missingPart };
   notes.test?.passOn?.(result);
   return result;
 }

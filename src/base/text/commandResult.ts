@@ -23,6 +23,11 @@ export interface Problem {
   readonly isInArguments?: true;
 }
 
+/** What a script expects in its cluster, and a set-up could create. */
+export type MissingPart =
+  | { readonly kind: 'topic' }
+  | { readonly kind: 'group'; readonly group: string; readonly topic: string | undefined; readonly server: string };
+
 export interface CommandResult {
   /** The command line. */
   readonly words: readonly string[];
@@ -46,6 +51,8 @@ export interface CommandResult {
   readonly hint?: string | undefined;
   /** Only in a test: the first line of `explain` at the command's end, if the cluster had a problem. */
   readonly clusterProblem?: Phrase | undefined;
+  /** Only in a test: what the failed command has not found in the cluster. */
+  readonly missingPart?: MissingPart | undefined;
 }
 
 /** All that is known of a command that may still run, or that a signal has killed. Then it has no exit code. */

@@ -118,6 +118,8 @@ export interface ShellDisks {
 /** The processes and ports of the current command's cluster, at one moment. */
 export interface ShellServers {
   readonly processes: readonly ServerProcess[];
+  /** The line that Kafka's script starts for a call of one of its tools. Undefined for a server or another command. */
+  commandLineOf(words: readonly string[]): string | undefined;
   /** What a connection to this address finds. */
   probe(host: string, port: number): 'open' | 'refused' | 'unknown-host';
 }
@@ -128,6 +130,9 @@ export interface ServerProcess {
   readonly id: number;
   readonly commandLine: string;
   readonly isFrozen: boolean;
+  /** It has got the signal to stop, and ends within `ShellClock.stoppingMs`. */
+  readonly isStopping?: boolean;
+  ignores?(signal: string): boolean;
   /** The words of the command that has the effect of a signal such as TERM. Undefined if the signal has none. */
   commandFor(signal: string): readonly string[] | undefined;
 }

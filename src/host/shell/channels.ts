@@ -41,23 +41,53 @@ export const writesTo = (channels: Channels, sink: Sink): boolean =>
 
 /** Small, so that `yes | sed ... | head -1` does little useless work. */
 const pipeBytes = 1 << 13;
+/** The C library collects this much output for a pipe before it writes. */
+const filterBufferBytes = 4096;
 const maxCollectedMegabytes = 128;
 
 /** Bytes on their way from a writer to a reader. */
 export class Pipe implements Source, Sink {
   isWriterDone = false;
-  isReaderGone = false;
   /** Its data comes from a writer that sleeps on a simulated clock. */
   isPaced = false;
+  /** Its writer is a tool that has waited for other commands, as a consumer does. It may never end. */
+  isEndless = false;
+  /** The input of its writer, if that is a filter such as grep. */
+  private filterInput: Source | undefined;
+  private isClosed = false;
+  private writtenBytes = 0;
   private chunks: Uint8Array[] = [];
   private size = 0;
 
+  /**
+   * A real filter writes a short output at once, at the end of its input, so `grep | head -1` gives it no SIGPIPE. Ours
+   * write as they go. So they learn of a closed pipe only after that much output, or if their input may never end.
+   */
+  get isReaderGone(): boolean {
+    return this.isClosed && (!this.filterInput || this.writtenBytes > filterBufferBytes || this.mayNeverEnd);
+  }
+
+  set isReaderGone(isGone: boolean) {
+    this.isClosed = isGone;
+  }
+
   get isFull(): boolean {
-    return this.size >= pipeBytes && !this.isReaderGone;
+    return this.size >= pipeBytes && !this.isClosed;
+  }
+
+  private get mayNeverEnd(): boolean {
+    const input = this.filterInput;
+    return this.isPaced || this.isEndless || (input instanceof Pipe ? input.mayNeverEnd : input !== undefined);
+  }
+
+  /** Call it when a filter begins to write to this pipe. */
+  noteFilter(input: Source): void {
+    this.filterInput = this.isClosed ? undefined : input;
   }
 
   write(bytes: Uint8Array): void {
-    if (bytes.length === 0 || this.isReaderGone) return;
+    this.writtenBytes += bytes.length;
+    if (bytes.length === 0 || this.isClosed) return;
     this.chunks.push(bytes);
     this.size += bytes.length;
   }

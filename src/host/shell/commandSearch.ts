@@ -1,5 +1,6 @@
 import { toText } from '../../base/bytes';
 import { notFoundExitCode } from '../process/exitCodes';
+import { isOwnOutput } from './channels';
 import { clockOf, sleepFor } from './clock';
 import { utilities } from './commands/borrowedPrograms';
 import { computerProgram } from './commands/computerPrograms';
@@ -66,7 +67,14 @@ export const ownCommandNames: readonly string[] = [...builtins.keys(), ...progra
 
 /** See `Runner`. */
 export function runWords(context: Context, words: readonly string[]): Promise<number> {
-  return followProgram(context, words, (own) => findAndRun(own, words));
+  return followProgram(context, words, (own) => findAndRun(own, words).finally(() => noteProgramEnd(own, words)));
+}
+
+/** A test needs to know who could have printed a line that its output lacks. */
+function noteProgramEnd(context: Context, [name = '', ...args]: readonly string[]): void {
+  const { watch, channels, session } = context;
+  if (watch?.site && isOwnOutput(channels, 1))
+    session.watcher!.noteProgramEnd([name.replace(/^.*\/|\.sh$/gs, ''), ...args], watch.site);
 }
 
 async function findAndRun(context: Context, [name = '', ...args]: readonly string[]): Promise<number> {

@@ -185,6 +185,7 @@ export async function* chunksOf(
   { onlyForOutput = false } = {},
 ): AsyncIterable<Uint8Array> {
   const sink = channels.get(1)?.sink;
+  if (onlyForOutput && sink instanceof Pipe) sink.noteFilter(source);
   // A real filter ends only at its next write, and that decides how long a paced writer goes on.
   const isPaced = () => source instanceof Pipe && source.isPaced;
   const isUseless = () => onlyForOutput && sink?.isReaderGone === true && !isPaced();

@@ -3,9 +3,10 @@ import { notFoundExitCode } from '../process/exitCodes';
 import { nullChannel, OwnInput, OwnOutput } from './channels';
 import { clockOf } from './clock';
 import { parseOptions } from './commands/options';
-import { type Command, type Context, printError, printLines } from './context';
+import { type Command, type Context, complain, printError, printLines } from './context';
 import { CommandError, Unsupported, usageExitCode } from './errors';
 import { noteWait } from './handling';
+import { runningToolsOf } from './runningTools';
 import { type Job, processIdOf, type ShellState } from './shellState';
 import { exitCodeFor, signalNamed } from './signals';
 import { runToEnd, shellsIn, subshellOf } from './subshell';
@@ -85,6 +86,8 @@ async function waitFor(context: Context, job: Job): Promise<number> {
   const { pendingSignals } = context.state;
   await task.waitUntil(() => hasEnded(job.task) || pendingSignals.length > 0);
   if (pendingSignals.length > 0) return exitCodeFor(pendingSignals[0]!);
+  if (context.session.tools.servers)
+    await (await import('./commands/processPrograms')).waitForServerOfJob(context, job);
   job.isReported = true;
   noteWait(context, job.task);
   return job.task.exitCode!;
@@ -150,32 +153,42 @@ function signalJob({ task }: Job, signal: string, { sparesTool }: { sparesTool: 
   else task.kill(exitCodeOfSignal(signal));
 }
 
+/** As in bash, it tries each process, and succeeds if it has reached one. */
 const kill: Command = async (context, args) => {
-  const { state } = context;
   const names = [...args];
   let signal = 'TERM';
   if (names[0] === '-s' || names[0] === '-n') signal = names.splice(0, 2)[1] ?? '';
-  else if (names[0]?.startsWith('-')) signal = names.shift()!.slice(1);
+  else if (names[0]?.startsWith('-') && names[0] !== '--') signal = names.shift()!.slice(1);
+  if (names[0] === '--') names.shift();
   if (/^l$/i.test(signal)) throw new Unsupported('kill -l');
   if (names.length === 0) throw new CommandError('usage: kill [-s signal | -signal] pid | %job ...', usageExitCode);
+  let hasReachedOne = false;
   for (const name of names) {
-    if (name === String(state.system.processes.ownId)) {
-      if (signal !== '0') (state.mainShell ?? state).pendingSignals.push(signalNamed(signal));
-      continue;
-    }
-    const job = jobNamed(state, name);
-    const mayBeServer = (!job || hasEnded(job.task)) && context.session.tools.servers && /^\d+$/.test(name);
-    if (mayBeServer && (await (await import('./commands/processPrograms')).signalServer(context, name, signal)))
-      continue;
-    if (!job || hasEnded(job.task)) {
-      throw new CommandError(name.startsWith('%') ? `${name}: no such job` : `(${name}) - No such process`);
-    }
-    if (signal === '0') continue;
-    // A simulated clock promises the same result in each shell. At a prompt of bash, `%1` reaches the whole job.
-    signalJob(job, signalNamed(signal), { sparesTool: !name.startsWith('%') && !!clockOf(context).takesTurns });
+    if (await sendSignal(context, name, signal)) hasReachedOne = true;
+    else complain(context, name.startsWith('%') ? `kill: ${name}: no such job` : `kill: (${name}) - No such process`);
   }
-  return 0;
+  return Number(!hasReachedOne);
 };
+
+/** Returns whether the process exists. @throws CommandError */
+async function sendSignal(context: Context, name: string, signal: string): Promise<boolean> {
+  const { state, session } = context;
+  if (name === String(state.system.processes.ownId)) {
+    if (signal !== '0') (state.mainShell ?? state).pendingSignals.push(signalNamed(signal));
+    return true;
+  }
+  const job = jobNamed(state, name);
+  if (job && !hasEnded(job.task)) {
+    // A simulated clock promises the same result in each shell. At a prompt of bash, `%1` reaches the whole job.
+    if (signal !== '0')
+      signalJob(job, signalNamed(signal), { sparesTool: !name.startsWith('%') && !!clockOf(context).takesTurns });
+    return true;
+  }
+  const tool = [...runningToolsOf(context)].find(({ id }) => name === String(id));
+  if (tool && signal !== '0') tool.task.kill(exitCodeOfSignal(signal));
+  if (tool || !session.tools.servers || !/^\d+$/.test(name)) return tool !== undefined;
+  return (await import('./commands/processPrograms')).signalServer(context, name, signal);
+}
 
 /** The builtins for jobs. They reach only this shell's jobs and the simulated servers, never a real process. */
 export const jobBuiltins: Readonly<Record<string, Command>> = {

@@ -42,6 +42,8 @@ export interface ScriptWatcher {
   noteFailure(result: CommandResult, site: Site | undefined, handling: () => Handling): void;
   /** The script can no longer handle this failure. Returns whether it may go on. */
   noteLastChance(result: CommandResult): boolean;
+  /** Gets each command that could write directly to the script's output, at its end. */
+  noteProgramEnd(words: readonly string[], site: Site): void;
   /** One of Kafka's tools cannot run, and `!` expects that. */
   noteExpected(site: Site | undefined): void;
   /** The script ends after this call. */

@@ -11,6 +11,7 @@ import { type Context, notePrinter, readAll } from './context';
 import { brokenPipeExitCode } from './errors';
 import { noteResult } from './handling';
 import { beginOutcome } from './leads';
+import { noteRunningTool } from './runningTools';
 import { scratchFile } from './scratchFiles';
 import { shellPath, toolArgument } from './shellPaths';
 import { letJobsWork, waitsOfTool } from './toolWaits';
@@ -69,6 +70,7 @@ export async function runToolInShell(context: Context, name: string, args: reado
   const { time } = context.state.system;
   countTime(context);
   task.scheduler.timers.noteProgress();
+  const noteEnd = noteRunningTool(context, [name, ...argv]);
   try {
     const result = await runWithInvocation(command, () => session.tools.run(call, streams, command));
     const { exitCode } = result;
@@ -84,6 +86,7 @@ export async function runToolInShell(context: Context, name: string, args: reado
       await (await import('./commands/processPrograms')).noteServerOfJob(context, name, argv[0]!);
     return exitCode;
   } finally {
+    noteEnd();
     task.isInTool = false;
     streams.output.flush();
     task.scheduler.timers.noteProgress();

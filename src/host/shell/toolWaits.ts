@@ -2,6 +2,7 @@ import { quietInputMs } from '../../base/jobOrder';
 import type { Invocation, ScriptTurns, ScriptWaits } from '../interfaces/processes';
 import { currentCommand } from '../process/commandState';
 import { interruptedExitCode } from '../process/exitCodes';
+import { Pipe } from './channels';
 import { clockOf, noteRealTime, rankOfSleep } from './clock';
 import type { Context } from './context';
 import type { Sleep } from './tasks';
@@ -17,6 +18,7 @@ export function waitsOfTool(
   const { time } = context.state.system;
   const sleep: Sleep = (ms, shouldWake) => {
     time.forgetClock();
+    if (ms > 0) noteEndlessWriter(context);
     return sleepOfTask(ms, shouldWake);
   };
   const script = () => {
@@ -26,6 +28,11 @@ export function waitsOfTool(
   };
   const takesNoTurns = context.task.scheduler.taskCount > 1 && !clockOf(context).takesTurns;
   return { sleep: time.isSimulated ? untilOthersWork(context, sleep) : sleep, script, takesNoTurns };
+}
+
+function noteEndlessWriter({ channels }: Context): void {
+  const output = channels.get(1)?.sink;
+  if (output instanceof Pipe) output.isEndless = true;
 }
 
 /** Under a simulated clock, other commands may come before the start or the end of a tool. */

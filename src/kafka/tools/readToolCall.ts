@@ -1,3 +1,4 @@
+import type { Profile } from '../../base/profiles/profile';
 import { type TypedCall, typedCall } from '../../base/typedCall';
 import { optionHelp, parsedWords, type ToolSyntax } from '../parsing/toolSyntax';
 import { syntax as acls } from './acls/versions';
@@ -24,6 +25,7 @@ import { syntax as producerPerfTest } from './producer-perf-test/versions';
 import { syntax as reassignPartitions } from './reassign-partitions/versions';
 import { syntax as replicaVerification } from './replica-verification/versions';
 import { fromClassOn, toolOfClass } from './run-class/options';
+import { mainClasses } from './run-class/versions';
 import { kafkaStartSyntax, kafkaStopSyntax, zooKeeperStartSyntax, zooKeeperStopSyntax } from './servers/options';
 import { syntax as storage } from './storage/versions';
 import { syntax as topics } from './topics/versions';
@@ -91,6 +93,13 @@ export function readToolCall(name: string, argv: readonly string[]): TypedCall {
 /** What the tool of a command line declares about itself. Undefined unless it is a simulated tool of Kafka. */
 export function syntaxOf([name = '', ...argv]: readonly string[]): ToolSyntax | undefined {
   return toolSyntaxes[calledTool(name, argv)[0]]?.();
+}
+
+/** The class that a command line starts, with its arguments. Undefined for another program. */
+export function javaWordsOf([name, ...argv]: readonly string[], profile: Profile): readonly string[] | undefined {
+  if (name === 'kafka-run-class') return fromClassOn(argv);
+  const mainClass = Object.entries(mainClasses[profile.toolVersion]).find(([, tool]) => tool === name)?.[0];
+  return mainClass === undefined ? undefined : [mainClass, ...argv];
 }
 
 /** The help texts of a tool's option. Undefined for another program. */

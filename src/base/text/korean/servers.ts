@@ -51,6 +51,8 @@ export const serverSentences = {
     '{0}: 다른 클러스터의 디렉터리입니다. ZooKeeper를 이전 dataDir로 시작하거나 log.dirs를 바꾸세요',
   'id {0} is taken by a running node': '실행 중인 노드가 이미 쓰는 ID입니다: {0}',
   'the process of {0} has exited: {1}': '{0}의 프로세스가 종료되었습니다: {1}',
+  'a node that was started with -daemon ignores HUP and INT': '-daemon으로 시작한 노드는 HUP과 INT를 무시합니다',
+  '{0} is paused, so it stops only after: {1}': '{0}{은/는} 일시 정지 상태이므로 다음 명령 뒤에야 종료됩니다: {1}',
   'no running node has this node.id or exactly these process.roles':
     'node.id나 process.roles가 정확히 일치하는 실행 중인 노드가 없습니다',
   'SIGNAL must be TERM, INT, HUP, KILL, STOP or CONT, not {0}':

@@ -47,7 +47,11 @@ export function isOver(view: ClusterView, { change, ids }: PendingChange): boole
 }
 
 /** Call it after the change has begun. */
-export function leavePending(script: ScriptContext, session: ClusterSession, pending: PendingChange): void {
+export function leavePending(
+  script: Pick<ScriptContext, 'cli'>,
+  session: ClusterSession,
+  pending: PendingChange,
+): void {
   if (isReplayed(script.cli.invocation)) return;
   const { cli } = script;
   const hasLog = kafkaHomeOf(script) !== undefined;

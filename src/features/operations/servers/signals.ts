@@ -8,9 +8,13 @@ import { isReplayed } from '../../../storage/sessions/openSessions';
 import { effectOfSignal, type SignalEffect } from '../../common/command/scripts/serverProcesses';
 import type { ScriptContext } from './scriptContext';
 
+/** The variable SIGNAL of a stop script, without SIG. */
+export const signalNameOf = ({ environment }: Invocation): string =>
+  (environment.SIGNAL || 'TERM').toUpperCase().replace(/^SIG/, '');
+
 /** What a stop script does with the variable SIGNAL. */
 export function chosenSignal(invocation: Invocation): Result<SignalEffect, Message> {
-  const signal = (invocation.environment.SIGNAL || 'TERM').toUpperCase().replace(/^SIG/, '');
+  const signal = signalNameOf(invocation);
   const effect = effectOfSignal(signal);
   return effect ? ok(effect) : err(['SIGNAL must be TERM, INT, HUP, KILL, STOP or CONT, not {0}', signal]);
 }

@@ -1,4 +1,5 @@
 import type { Phrase, Translator } from '../../../base/text/phrase';
+import { adviceForGroup } from '../../common/command/scripts/setUpAdvice';
 import type { DiffPart } from './outputDiff';
 import type { TestResult } from './testResult';
 import { type Finding, type Place, placeText } from './verdict';
@@ -50,7 +51,8 @@ export function reportOf(result: TestResult, translate: Translator): readonly Re
     if (others.length > maxOtherErrors) report.add('context', ['Other errors: {0}', others.length - maxOtherErrors]);
     if (!main.message) report.addOutput(lastOutput);
   } else if (result.isUpdated)
-    for (const error of errors) report.addOther(['Saved as expected: {0}', error.name], { ...error, hint: undefined });
+    for (const error of errors)
+      report.addOther(['Saved as expected: {0}', error.name], { ...error, hint: undefined, missingPart: undefined });
   return report.lines[0] === gap ? report.lines.slice(1) : report.lines;
 }
 
@@ -78,13 +80,20 @@ class Report {
   }
 
   /** @param isLocated the verdict has the file and the line */
-  addFinding({ place, message, hint, clusterProblem }: Finding, isLocated: boolean): void {
+  addFinding({ place, message, hint, clusterProblem, missingPart }: Finding, isLocated: boolean): void {
     if (place) this.addPlace(place, isLocated);
     for (const line of firstLines(this.translate(message ?? '').trim(), maxMessageLines)) this.add('text', line);
-    const [advice, ...commands] = firstLines(this.translate(hint ?? ''), maxMessageLines);
+    // The state is the first thing to know about a wait that never ends.
+    const state: Phrase = clusterProblem === undefined ? '' : ['At that moment: {0}', clusterProblem];
+    const group = missingPart?.kind === 'group' ? adviceForGroup(missingPart) : '';
+    for (const advice of message === undefined ? [state, hint] : [hint, group, state]) this.addAdvice(advice);
+  }
+
+  /** A line after its first one is a command. */
+  private addAdvice(phrase: Phrase = ''): void {
+    const [advice, ...commands] = firstLines(this.translate(phrase), maxMessageLines);
     if (advice !== undefined) this.add('text', advice);
     for (const command of commands) this.add('output', `    ${command}`);
-    if (clusterProblem !== undefined) this.add('text', ['At that moment: {0}', clusterProblem]);
   }
 
   addOther(heading: Phrase, finding: Finding): void {

@@ -68,6 +68,8 @@ export const inBuiltInShell: ScriptShell = async (context, script, { scratch, ke
     const result = await withVariables(choiceVariables(script), () =>
       context.runAsProgram(call.name, call.argv, streams),
     );
+    // Our limit has interrupted the command, which is no error of the script.
+    if (limit.isReached) return { ...result, problems: [], inner: [] };
     const need = box.takeRefusal();
     if (need) {
       const message = ['This command {0}, which is not possible here', needPhrase(need)] as const;

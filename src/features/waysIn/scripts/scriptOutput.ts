@@ -6,7 +6,7 @@ export const maxOutputMegabytes = 50;
 export interface OutputMark {
   readonly line: number;
   readonly place: Place;
-  /** One of Kafka's tools has printed nothing here, but it may have in an earlier run. */
+  /** A program has printed nothing here, but it may have in an earlier run. */
   readonly isSilent?: true;
 }
 
@@ -41,7 +41,7 @@ export class ScriptOutput {
     for (let at = bytes.indexOf(lineFeed); at >= 0; at = bytes.indexOf(lineFeed, at + 1)) this.lineCount++;
   }
 
-  /** Call it before a statement writes, or after a tool that has not. */
+  /** Call it before a statement writes, or after a program that has not. */
   mark(placeOf: () => Place, { isSilent }: Pick<OutputMark, 'isSilent'> = {}): void {
     if (this.marks.length < maxMarks)
       this.marks.push({ line: this.lineCount, place: placeOf(), ...(isSilent && { isSilent }) });

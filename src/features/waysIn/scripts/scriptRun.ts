@@ -3,10 +3,13 @@ import { unlessFailed } from '../../../base/unlessFailed';
 import { inScratchFolder } from '../../../host/files/scratchFolder';
 import { join } from '../../../host/paths';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
+import { parseStoredPlan } from '../../../storage/files/createCluster';
 import { clusterFileIn, homeFolderName } from '../../../storage/locations/clusterPaths';
 import { KeptFile } from '../../../storage/store/keptFile';
 import { type CliContext, CliRefusal } from '../../common/command/context';
+import { adviceForEndlessScript } from '../../common/command/scripts/setUpAdvice';
 import { markAsSpare, type TestChoices } from '../../common/command/scripts/testedScript';
+import { clusterProblemOf } from './clusterProblem';
 import { maxOutputMegabytes, type ScriptOutput } from './scriptOutput';
 import type { Finding, Verdict } from './verdict';
 
@@ -82,11 +85,25 @@ export function runScript<Facts>(
     const keptFile = new KeptFile(path);
     try {
       const end = await shell(context, script, { scratch, keptFile });
-      return { ...end, facts: unlessFailed(() => context.withCluster(path, (session) => session.read(inspect))) };
+      const read = <T>(action: (view: StoredCluster) => T) =>
+        unlessFailed(() => context.withCluster(path, (session) => session.read(action)));
+      const { verdict } = end;
+      if (verdict.failure?.isOverTime)
+        verdict.failure = { ...verdict.failure, ...read((view) => factsOfEndlessRun(view, script)) };
+      return { ...end, facts: read(inspect) };
     } finally {
       keptFile.close();
     }
   });
+}
+
+/** The time that has passed in a script's cluster. */
+export const clusterMsOf = (view: StoredCluster): number => view.nowMs - parseStoredPlan(view.meta('made')!).startMs;
+
+/** A script that has moved the clock by more than its limit waits in a loop, so more real time may not end it. */
+function factsOfEndlessRun(view: StoredCluster, { name, limitMs }: TestScript): Partial<Finding> {
+  const hint = clusterMsOf(view) > limitMs ? adviceForEndlessScript(name) : undefined;
+  return { clusterProblem: clusterProblemOf(view), hint };
 }
 
 async function createSpareCluster(context: CliContext, folder: string, { profile, seed }: TestChoices): Promise<void> {
@@ -107,5 +124,5 @@ async function createSpareCluster(context: CliContext, folder: string, { profile
 /** Why a script fails that we have ended at one of its limits. */
 export function limitFailure({ limitMs }: TestScript, { isTooLong }: ScriptOutput): Finding {
   if (isTooLong) return { reason: ['prints more than {0} MB', maxOutputMegabytes] };
-  return { reason: ['does not end within {0} s (see --timeout)', limitMs / 1000] };
+  return { reason: ['does not end within {0} s (see --timeout)', limitMs / 1000], isOverTime: true };
 }

@@ -14,6 +14,7 @@ import { type Finding, type Place, placeText, type Verdict } from './verdict';
 const maxHintSearches = 50;
 const maxJobLength = 70;
 const maxNames = 4;
+const printingPrograms = 'awk cat column comm cut diff find head jq ls nl paste sed sort tail tee tr uniq'.split(' ');
 
 interface Surroundings {
   /** Undefined for a trial, which needs no hints. */
@@ -105,11 +106,11 @@ export class ShellWatcher implements ScriptWatcher {
   }
 
   noteResult(result: CommandResult, site: Site | undefined): void {
-    const place = this.placeOf(site);
-    this.verdict.noteResult(result, place);
-    const tool = syntaxOf(result.words);
-    const mayPrint = tool !== undefined && tool.prints !== 'nothing' && !this.verdict.isInSetUp;
-    if (place && mayPrint && site !== this.printingSite) this.output.mark(() => place, { isSilent: true });
+    this.verdict.noteResult(result, this.placeOf(site));
+  }
+
+  noteProgramEnd(words: readonly string[], site: Site): void {
+    if (site !== this.printingSite && mayPrint(words)) this.output.mark(() => this.placeOf(site)!, { isSilent: true });
   }
 
   noteFailure(result: CommandResult, site: Site | undefined, handlingOf: () => Handling): void {
@@ -131,7 +132,9 @@ export class ShellWatcher implements ScriptWatcher {
   }
 
   noteObstacle(obstacle: Obstacle, site: Site | undefined): void {
-    this.verdict.fail({ reason: ['a command cannot run'], place: this.placeOf(site), ...factsOf(obstacle) });
+    const clusterProblem = obstacle.kind === 'endless-wait' ? this.surroundings.clusterProblem() : undefined;
+    const place = this.placeOf(site);
+    this.verdict.fail({ reason: ['a command cannot run'], place, clusterProblem, ...factsOf(obstacle) });
   }
 
   noteExpected(site: Site | undefined): void {
@@ -179,6 +182,16 @@ function wayOnAfter({ problems, exitCode, errorStreams }: CommandResult, handlin
     : ['If the error is on purpose, add || true.'];
   if (handling === 'ignored') return way;
   return ["The tool exits with 0 after this error, so the script's check does not see it. {0}", way];
+}
+
+/** Whether a command prints lines in one run, and none in another. */
+function mayPrint(words: readonly string[]): boolean {
+  const [name = '', ...args] = words;
+  const tool = syntaxOf(words);
+  if (tool) return tool.prints !== 'nothing';
+  if (name.startsWith('docker')) return args.includes('exec') || args.includes('logs');
+  if (name.endsWith('grep')) return !args.some((word) => /^-\w*q|^--quiet$/.test(word));
+  return printingPrograms.includes(name) && !(name === 'sed' && args.some((word) => word.startsWith('-i')));
 }
 
 function factsOf(obstacle: Obstacle): Partial<Finding> {

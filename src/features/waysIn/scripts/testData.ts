@@ -1,4 +1,5 @@
 import { english, type Phrase } from '../../../base/text/phrase';
+import { currentHost } from '../../../host/host';
 import { callersOf, mainFindingOf, nameWithLine, notesOn, reportOf, withVisibleBytes } from './failureReport';
 import type { TestResult } from './testResult';
 import { type Finding, placeText } from './verdict';
@@ -86,7 +87,10 @@ function testCase(result: TestResult): string {
       .replace(/[\\/]+/g, '.')
       .replace(/^\./, ''),
   );
-  const start = `    <testcase name="${name}" classname="${className}" time="${seconds(realMs)}"`;
+  const { file = path, line } = failure?.place ?? {};
+  const fileName = xmlText(file.replaceAll(currentHost().paths.sep, '/'));
+  const place = `file="${fileName}"${line === undefined ? '' : ` line="${line}"`}`;
+  const start = `    <testcase name="${name}" classname="${className}" ${place} time="${seconds(realMs)}"`;
   if (failure === undefined) return `${start}/>`;
   const message = english(failure.reason) + (seed === undefined ? '' : ` (--seed ${seed})`);
   // GitLab shows only the body.

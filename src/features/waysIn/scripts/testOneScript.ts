@@ -4,14 +4,13 @@ import { basename, dirname } from '../../../host/paths';
 import { absolutePath } from '../../../host/process/commandState';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { isInternalTopic } from '../../../sim/model/topicNames';
-import { parseStoredPlan } from '../../../storage/files/createCluster';
 import { fileBytes } from '../../common/command/arguments/fileBytes';
 import type { CliContext } from '../../common/command/context';
 import { errorsHeading, type Golden, goldenBytes, goldenFileOf, outputText, readGolden } from './goldenFile';
 import { inBash } from './inBash';
 import { inBuiltInShell } from './inBuiltInShell';
 import { type DiffPart, outputDiff } from './outputDiff';
-import { runScript, type ScriptEnd, type ScriptResult, type TestScript } from './scriptRun';
+import { clusterMsOf, runScript, type ScriptEnd, type ScriptResult, type TestScript } from './scriptRun';
 import type { PendingResult } from './testResult';
 import type { Finding } from './verdict';
 
@@ -96,7 +95,8 @@ export async function testOneScript(context: CliContext, path: string, options: 
 function notesOf(end: ScriptResult<Facts>, { setUp }: TestScript, hasFailed: boolean): readonly Phrase[] {
   const { verdict, facts } = end;
   const notes = [...end.notes, ...(hasFailed || !verdict.hasCalledUs ? end.notesForFailure : [])];
-  if (hasFailed && verdict.errors.length > 0 && !setUp && facts?.hasTopics === false)
+  const lacksTopic = [...verdict.errors, verdict.failure].some((each) => each?.missingPart?.kind === 'topic');
+  if (hasFailed && lacksTopic && !setUp && facts?.hasTopics === false)
     notes.push(['Note: a test begins without topics. Create them in a script for --setup FILE.']);
   return notes;
 }
@@ -108,7 +108,7 @@ interface Facts {
 
 function factsOf(view: StoredCluster): Facts {
   const hasTopics = view.topics().some(({ name }) => !isInternalTopic(name));
-  return { clusterMs: view.nowMs - parseStoredPlan(view.meta('made')!).startMs, hasTopics };
+  return { clusterMs: clusterMsOf(view), hasTopics };
 }
 
 function lastLinesOf({ output }: ScriptEnd): readonly string[] {

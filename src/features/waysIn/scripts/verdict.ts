@@ -1,4 +1,4 @@
-import { type KnownResult, meansCannotRun, type Problem } from '../../../base/text/commandResult';
+import { type KnownResult, type MissingPart, meansCannotRun, type Problem } from '../../../base/text/commandResult';
 import type { Phrase } from '../../../base/text/phrase';
 
 /** A statement of a script. */
@@ -26,6 +26,9 @@ export interface Finding {
   readonly wayOn?: Phrase | undefined;
   /** The first line of `explain` at that moment. */
   readonly clusterProblem?: Phrase | undefined;
+  readonly missingPart?: MissingPart | undefined;
+  /** We have ended the script at its time limit. */
+  readonly isOverTime?: true;
 }
 
 /** The first error of one tool and kind that the script has not handled. */
@@ -64,7 +67,9 @@ export class Verdict {
     const { words, problems, exitCode } = result;
     if (this.failure) return;
     this.hasCalledUs ||= !this.isInSetUp;
-    this.lastFailed = problems[0] && findingOf(result, problems[0], place);
+    // `docker exec` passes on the exit code of its tool, whose result has the problem.
+    const failed = problems[0] ? result : result.inner?.findLast((each) => each.problems[0]);
+    this.lastFailed = failed && findingOf(failed, failed.problems[0]!, place);
     for (const problem of problems) this.allErrorNames.add(nameOf(words, problem));
     if (exitCode === 0 && !this.isInSetUp && isAssert(words)) this.assertCount++;
     if (words[0] !== 'kafka-lab' || words[1] !== 'init') return;
@@ -133,12 +138,12 @@ function toolOf([name = '', command = '']: readonly string[]): string {
 }
 
 function findingOf(result: KnownResult, problem: Problem, place: Place | undefined): Finding {
-  const { words, hint, clusterProblem } = result;
+  const { words, hint, clusterProblem, missingPart } = result;
   const facts = { place, message: problem.message, hint: problem.advice ?? hint };
   // The state of the cluster is not the reason why a command cannot run.
   if (meansCannotRun(problem)) return { ...facts, reason: ['a command cannot run'] };
   if (problem.severity === 'missing-input') return { ...facts, reason: ['a file is missing'] };
   if (problem.severity === 'unwanted-success') return { ...facts, reason: ['{0} should have failed', toolOf(words)] };
   const reason: Phrase = problem.severity === 'error' ? ['{0} has an error', toolOf(words)] : ['an assert fails'];
-  return { ...facts, reason, clusterProblem };
+  return { ...facts, reason, clusterProblem, missingPart };
 }

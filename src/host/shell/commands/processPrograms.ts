@@ -1,8 +1,11 @@
 import type { ServerProcess, ShellServers } from '../../interfaces/shell';
 import { runWithInvocation } from '../../process/commandState';
 import { nullChannel } from '../channels';
+import { clockOf, sleepFor } from '../clock';
 import { type Command, type Context, print, printError, printLines } from '../context';
 import { CommandError, ShellLimit, usageExitCode } from '../errors';
+import { runningToolsOf } from '../runningTools';
+import type { Job } from '../shellState';
 import { signalNamed } from '../signals';
 import type { Task } from '../tasks';
 import { Pattern, translatePattern } from '../text/patterns';
@@ -47,16 +50,32 @@ async function serversOf(context: Context): Promise<readonly ServerProcess[]> {
   return servers.map((server) => ({ ...server, id: jobOf(server.id)?.id ?? server.id }));
 }
 
-/** The shell, its running jobs and the servers, in the order of their ids. */
+/** Kafka's tools that run at this moment. */
+async function toolsOf(context: Context): Promise<readonly Process[]> {
+  const { system, jobs } = context.state;
+  const processes: Process[] = [];
+  for (const tool of runningToolsOf(context)) {
+    const commandLine = await askServers(context, (servers) => servers.commandLineOf(tool.words));
+    if (commandLine === undefined || tool.task.signal !== undefined) continue;
+    const job = tool.isJob ? jobs.find(({ task }) => task === tool.task) : undefined;
+    tool.id ??= job?.id ?? system.newJobId();
+    processes.push({ id: tool.id, name: 'java', commandLine });
+  }
+  return processes;
+}
+
+/** The shell, its running jobs and tools, and the servers, in the order of their ids. */
 async function processesOf(context: Context): Promise<readonly Process[]> {
   const { system, jobs } = context.state;
   const servers = await serversOf(context);
-  const running = jobs.filter(
-    ({ task, text }) => task.exitCode === undefined && task.signal === undefined && text !== '',
-  );
+  const tools = await toolsOf(context);
+  const running = jobs
+    .filter(({ task, text }) => task.exitCode === undefined && task.signal === undefined && text !== '')
+    .filter((job) => !tools.some(({ id }) => id === job.id));
   return [
     { id: system.processes.ownId, name: 'bash', commandLine: 'bash' },
     ...running.map(({ id, text }) => ({ id, name: 'bash', commandLine: text.replace(/\s+/g, ' ') })),
+    ...tools,
     ...servers.map((server) => ({ ...server, name: 'java', isServer: true as const })),
   ].sort((one, other) => one.id - other.id);
 }
@@ -180,10 +199,18 @@ const nc: Command = async (context, args) => {
 
 export const processPrograms: Readonly<Record<string, Command>> = { nc, pgrep, ps };
 
+/** For `wait`: a job that has started a server lasts as long as that takes to stop. */
+export async function waitForServerOfJob(context: Context, { task, id }: Job): Promise<void> {
+  if (!serverIdsByJob.has(task)) return;
+  const server = (await serversOf(context)).find((each) => each.id === id);
+  if (server?.isStopping) await sleepFor(context, clockOf(context).stoppingMs ?? 0);
+}
+
 /** `kill` for the id of a server. Returns false if no server has that id. @throws CommandError */
 export async function signalServer(context: Context, id: string, signal: string): Promise<boolean> {
   const server = (await serversOf(context)).find((each) => `${each.id}` === id);
   if (!server || signal === '0') return server !== undefined;
+  if (await askServers(context, () => server.ignores?.(signalNamed(signal)))) return true;
   const words = server.commandFor(signalNamed(signal));
   if (!words) throw new ShellLimit(`this shell cannot send ${signalNamed(signal)} to a server`);
   // A signal has no answer, also if the server is stopping already.

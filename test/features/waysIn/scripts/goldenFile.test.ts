@@ -46,3 +46,23 @@ test('missing lines stand below the tool that prints nothing now', async () => {
   const create = list.replace('--list | grep t', '--create --topic t');
   expect(await diffOf(script(create), script('true'))).toEqual([`  a.sh:3: $ ${list}`, '- t']);
 });
+
+test("the number of a console consumer's group is ignored only in a log line", async () => {
+  const line = (number: number) => `clientId=consumer-console-consumer-${number}-1, groupId=console-consumer-${number}`;
+  const logged = (number: number) => `echo '[2026-01-01 00:00:00,000] WARN [Consumer ${line(number)}] a'`;
+  expect(await diffOf(logged(40652), logged(7))).toEqual([]);
+  expect(await diffOf(`echo ${line(40652)}`, `echo ${line(7)}`)).toHaveLength(3);
+});
+
+test.each([
+  ['M1 M2', 'M1', 'M2'],
+  ['M1 M2', 'M2', 'M1'],
+  ['debit credit', 'credit', 'debit'],
+  ['debit', '', 'debit'],
+])('of the lines %s, a file has kept "%s", and cat lacks the other', async (before, after, missing) => {
+  const list = 'kafka-topics --bootstrap-server localhost:9092 --list > /dev/null';
+  const script = (words: string) =>
+    `for word in ${words}; do echo $word; done > seen\necho start\n${list}\ncat seen\n${list}\nsleep 1\necho end`;
+  const diff = await diffOf(script(before), script(after));
+  expect(diff.filter((line) => /^-|\$/.test(line))).toEqual(['  a.sh:4: $ cat seen', `- ${missing}`]);
+});

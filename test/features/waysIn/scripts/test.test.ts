@@ -201,7 +201,7 @@ describe('nothing passes by accident:', () => {
     ['a.md --setup a.sh', 2, '--setup applies only to scripts'],
     ['a.md -- word', 2, '-- applies only to scripts'],
     ['-- a.sh', 2, "missing required argument 'path'"],
-    ['a.sh --profile 2.8', 2, '2.8-zk'],
+    ['a.sh --profile 3.9', 2, '3.9-zk'],
   ])('test %s is refused', async (words, exitCode, message) => {
     const project = new Project({ 'a.sh': 'true', 'a.golden': '', 'a.md': '', 'empty/notes.txt': '' });
     const answer = await project.run(`kafka-lab test ${words}`);
@@ -264,14 +264,14 @@ test('--junit keeps names and output as text', async () => {
   expect(project.read('new/out.xml').replace(/ time="[\d.]+"/g, '')).toBe(`<?xml version="1.0" encoding="UTF-8"?>
 <testsuites name="kafka-lab test" tests="2" failures="1" errors="0">
   <testsuite name="kafka-lab test" tests="2" failures="1" errors="0">
-    <testcase name="a&amp;b.sh" classname="a&amp;b">
+    <testcase name="a&amp;b.sh" classname="a&amp;b" file="a&amp;b.sh" line="1">
       <failure message="exits with 1">a&amp;b.sh:1: exits with 1
 $ exit 1
 
 The last output:
 &lt;b&gt;\ufffd</failure>
     </testcase>
-    <testcase name="c.sh" classname="c"/>
+    <testcase name="c.sh" classname="c" file="c.sh"/>
   </testsuite>
 </testsuites>
 `);

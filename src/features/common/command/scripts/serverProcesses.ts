@@ -1,3 +1,4 @@
+import { hasProcess } from '../../../../sim/model/liveness';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 
 // What Kafka's stop scripts and the built-in shell both know of a server's process.
@@ -14,6 +15,19 @@ const signalEffects: readonly (readonly [RegExp, SignalEffect])[] = [
 /** @param signal a name without SIG, or a number */
 export function effectOfSignal(signal: string): SignalEffect | undefined {
   return signalEffects.find(([names]) => names.test(signal))?.[1];
+}
+
+/** With -daemon, Kafka's script starts java through `nohup ... &`, so the node ignores HUP and INT. */
+export function ignoresSignal(view: StoredCluster, id: number, signal: string): boolean {
+  if (!/^(?:INT|2|HUP|1)$/.test(signal)) return false;
+  let isDaemon = false;
+  for (const { record, cause } of view.past.records({ type: 'NodeProcessRecord' })) {
+    if (record.type !== 'NodeProcessRecord' || record.id !== id) continue;
+    if (!hasProcess(record)) isDaemon = false;
+    else if (cause.kind === 'command' && cause.words[0] === 'kafka-server-start')
+      isDaemon = cause.words[1] === '-daemon';
+  }
+  return isDaemon;
 }
 
 /** The properties files with which kafka-server-start has started these nodes last, by their ids. */

@@ -1,4 +1,5 @@
 import type { Address } from '../../../../base/protocol/network';
+import type { MissingPart } from '../../../../base/text/commandResult';
 import { type Message, offering } from '../../../../base/text/phrase';
 import { shellLine } from '../../../../base/text/shell';
 
@@ -29,6 +30,21 @@ export function adviceForServers(servers: readonly Address[]): Message {
         ]),
       ];
   return adviceForSetUp(shellLine`kafka-lab init --host-name ${names} ${listener}`);
+}
+
+/** A reset of offsets creates a group, whose lag is then the number of the topic's records. */
+export function adviceForGroup({ group, topic, server }: Extract<MissingPart, { kind: 'group' }>): Message {
+  const tool = shellLine`kafka-consumer-groups --bootstrap-server ${server} --group ${group}`;
+  const reset = shellLine`--topic ${topic ?? 'TOPIC'} --reset-offsets --to-earliest --execute`;
+  return ['To create the group, put this line into a file for --setup FILE:{0}', `\n${tool} ${reset}`];
+}
+
+/** For a script that still waits when its real time is over. */
+export function adviceForEndlessScript(name: string): Message {
+  return [
+    'If it never ends by design, as a monitor, test a second script that ends it:{0}',
+    `\n${shellLine`timeout 60 bash ${name}`} || [ $? = 124 ]`,
+  ];
 }
 
 /** For a program that would reach other computers. */

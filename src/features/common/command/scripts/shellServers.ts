@@ -1,17 +1,19 @@
 import { fileSystem } from '../../../../host/host';
 import type { ServerProcess, ShellServers } from '../../../../host/interfaces/shell';
 import type { RunningCommand } from '../../../../host/terminal/streams';
+import { javaWordsOf } from '../../../../kafka/tools/readToolCall';
 import { Addresses } from '../../../../sim/model/addresses';
 import { hasProcess, isBroker } from '../../../../sim/model/liveness';
 import { runningNodesByPort } from '../../../../sim/model/openPorts';
 import { isZooKeeperAt, zooKeeperPort } from '../../../../sim/model/ports';
+import { isSignalled } from '../../../../sim/model/scriptedNodes';
 import type { StoredCluster } from '../../../../sim/model/storedCluster';
 import type { ClusterView } from '../../../../sim/model/turn';
 import { zooKeeperProcess } from '../../../../sim/model/zooKeeperState';
 import { currentPaths } from '../../../../storage/locations/clusterPaths';
 import { lastStartOf } from '../../../../storage/sessions/foregroundNodes';
 import { withSession } from '../../../../storage/sessions/openSessions';
-import { effectOfSignal, type SignalEffect, startFilesOf } from './serverProcesses';
+import { effectOfSignal, ignoresSignal, type SignalEffect, startFilesOf } from './serverProcesses';
 
 /** The ids of the shell's jobs begin at 1000, and stay below these in practice. */
 const firstIds = { zooKeeper: 20_000, node: 40_000 };
@@ -19,21 +21,28 @@ const firstIds = { zooKeeper: 20_000, node: 40_000 };
 /** The beginning of the line that kafka-run-class.sh starts. Scripts search for "java", "kafka" and the class. */
 const javaCall = 'java -Xmx1G -Xms1G -server -Dkafka.logs.dir=/opt/kafka/logs -cp /opt/kafka/libs/*';
 
+type Read = <T>(action: (view: StoredCluster) => T) => T;
+
 /** What `ps`, `pgrep`, `nc -z` and `kill` of the built-in shell see. */
 export function shellServers(command: RunningCommand): ShellServers {
   const { path } = currentPaths;
-  if (!fileSystem().exists(path)) return { processes: [], probe: () => 'refused' };
-  const read = <T>(action: (view: StoredCluster) => T): T =>
-    withSession(path, command, (session) => session.read(action));
+  if (!fileSystem().exists(path)) return { processes: [], commandLineOf: () => undefined, probe: () => 'refused' };
+  const read: Read = (action) => withSession(path, command, (session) => session.read(action));
   return {
     get processes() {
-      return read((view) => [...zooKeeperProcesses(view), ...nodeProcesses(view)]);
+      return read((view) => [...zooKeeperProcesses(view), ...nodeProcesses(view, read)]);
     },
+    commandLineOf: (words) => read((view) => commandLineOf(view, words)),
     probe: (host, port) => read((view) => probe(view, host, port)),
   };
 }
 
-function nodeProcesses(view: StoredCluster): readonly ServerProcess[] {
+function commandLineOf({ profile }: ClusterView, words: readonly string[]): string | undefined {
+  const javaWords = javaWordsOf(words, profile);
+  return javaWords && javaWords[0] !== 'kafka.Kafka' ? [javaCall, ...javaWords].join(' ') : undefined;
+}
+
+function nodeProcesses(view: StoredCluster, read: Read): readonly ServerProcess[] {
   const running = view.nodes().filter(hasProcess);
   const files = startFilesOf(
     view,
@@ -47,8 +56,10 @@ function nodeProcesses(view: StoredCluster): readonly ServerProcess[] {
       id: firstIds.node + Number(startOffset),
       commandLine: `${javaCall} kafka.Kafka ${file}`,
       isFrozen: node.process === 'paused',
+      ignores: (signal) => read((now) => ignoresSignal(now, node.id, signal)),
+      isStopping: isSignalled(view, node.id),
       commandFor: commandsFor(
-        { stop: [role, 'stop', `${node.id}`, '--no-wait'], kill: [role, 'kill', `${node.id}`] },
+        { stop: [role, 'stop', `${node.id}`, '--no-wait', '--as-signal'], kill: [role, 'kill', `${node.id}`] },
         `${node.id}`,
       ),
     };
