@@ -11,10 +11,10 @@ jobs:
     uses: ./.github/workflows/test.yml
 
   pack:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           # A package from Node 20 also contains the SQLite addon for Node 20 on Linux.
           node-version: 20
@@ -38,11 +38,11 @@ jobs:
     needs: pack
     strategy:
       matrix:
-        os: [ubuntu-latest, macos-latest]
+        os: [ubuntu-24.04, macos-latest]
         node: ['20', '22.14', '24', '26']
     runs-on: ${{ matrix.os }}
     steps:
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: ${{ matrix.node }}
       - uses: actions/download-artifact@v8
@@ -53,7 +53,7 @@ jobs:
 
   release:
     needs: [test, install]
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       contents: write
     steps:

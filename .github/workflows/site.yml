@@ -17,11 +17,11 @@ jobs:
     uses: ./.github/workflows/test.yml
 
   build:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 24
           cache: npm
@@ -36,7 +36,7 @@ jobs:
     # Without a status function, GitHub would skip this job whenever it skips the job "test".
     if: ${{ !cancelled() && needs.build.result == 'success' && (inputs.tested || needs.test.result == 'success') }}
     concurrency: site
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       pages: write
       id-token: write

@@ -11,7 +11,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest]
+        # A newer image has another bash and other core utilities than those that our shell is compared with.
+        os: [ubuntu-24.04, macos-latest]
         # Node 20 runs better-sqlite3 12, and Node 24 runs 13.
         node: [20, 24]
         # test/durations.json gives each shard about the same work.
@@ -21,8 +22,8 @@ jobs:
     env:
       SHARD: --shard=${{ matrix.shard }}
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: ${{ matrix.node }}
           cache: npm
@@ -41,8 +42,8 @@ jobs:
     runs-on: windows-latest
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: ${{ matrix.node }}
           cache: npm
