@@ -47,6 +47,8 @@ export interface CommandResult {
   readonly recordCount?: number | undefined;
   /** The results of the tools that have run inside the command, as in `docker exec`. */
   readonly inner?: readonly CommandResult[] | undefined;
+  /** Only in a test, for one of `inner`: the script in the container has handled its errors. */
+  readonly isHandled?: true;
   /** Only in a test: what a terminal would have shown after the command. */
   readonly hint?: string | undefined;
   /** Only in a test: the first line of `explain` at the command's end, if the cluster had a problem. */

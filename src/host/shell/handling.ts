@@ -78,17 +78,17 @@ function noteSuccess({ watch }: Context, words: readonly string[]): void {
 /** Call it at the end of each of our commands. */
 export function noteResult(context: Context, outcome: Outcome, result: CommandResult): void {
   const { site, step } = context.watch!;
-  const watcher = context.session.watcher!;
+  const { watcher } = context.session;
   const results = [...(result.inner ?? []), result];
-  for (const each of results) watcher.noteResult(each, site);
-  const failures = results.filter(({ problems }) => problems.length > 0);
+  for (const each of results) watcher?.noteResult(each, site);
+  const failures = results.filter(({ problems, isHandled }) => problems.length > 0 && !isHandled);
   const obstacle = failures.find(({ problems }) => problems.some(meansCannotRun));
   if (!obstacle) return endOutcome(context, outcome, result.exitCode, failures);
   const isKafkasTool = !['kafka-lab', ...dockerNames].includes(obstacle.words[0]!);
   const isExpected = isKafkasTool && step.isNegated && result.exitCode !== 0;
   endOutcome(context, outcome, result.exitCode, isExpected ? [] : failures);
-  if (isExpected) watcher.noteExpected(site);
-  else if (!watcher.noteLastChance(obstacle)) context.session.stop();
+  if (isExpected) watcher?.noteExpected(site);
+  else if (watcher && !watcher.noteLastChance(obstacle)) context.session.stop();
 }
 
 /** The condition of `if`, `while` or `until`. */
@@ -163,10 +163,12 @@ function awaitSuccess({ watch }: Context): void {
 
 /** Ends the script early if it can no longer handle a failure that no golden file can excuse. */
 function dropLeads({ session }: Context, leads: readonly Lead[], present: readonly Lead[]): void {
+  const { watcher } = session;
+  if (!watcher) return;
   for (const lead of leads) {
     const { outcome } = lead;
     if (outcome.isKept || !outcome.isOpen || present.includes(lead)) continue;
-    if (!outcome.failures.every((each) => session.watcher!.noteLastChance(each))) session.stop();
+    if (!outcome.failures.every((each) => watcher.noteLastChance(each))) session.stop();
   }
 }
 

@@ -1,7 +1,7 @@
 import type { CommandResult } from '../../base/text/commandResult';
 import { type Channel, type Channels, nullChannel, OwnOutput, type Sink, type Source } from './channels';
 import { ask, type Lead, Outcome, Step } from './outcomes';
-import type { ScriptWatcher, Watch } from './scriptWatcher';
+import type { Watch } from './scriptWatcher';
 import type { ShellState } from './shellState';
 
 // These calls carry leads through pipes, files, variables and arguments. They do nothing outside a test.
@@ -11,7 +11,6 @@ interface Context {
   readonly watch?: Watch | undefined;
   readonly state: ShellState;
   readonly channels: Channels;
-  readonly session: { readonly watcher: ScriptWatcher | undefined };
   readonly trap?: object;
 }
 
@@ -50,13 +49,13 @@ export function beginOutcome({ watch, channels }: Context): Outcome {
 }
 
 export function endOutcome(
-  { session, watch }: Context,
+  { watch }: Context,
   outcome: Outcome,
   exitCode: number,
   failures: readonly CommandResult[],
 ): void {
   Object.assign(outcome, { exitCode, failures });
-  for (const each of failures) session.watcher!.noteFailure(each, watch!.site, () => outcome.handlingOf(each));
+  for (const each of failures) watch!.noteFailure(each, watch!.site, () => outcome.handlingOf(each));
 }
 
 /** What a program writes depends on all that it has read. So does the silence of a `grep` without a match. */

@@ -64,13 +64,14 @@ export interface ScriptWatcher {
   noteKilledJob(command: string): void;
 }
 
-/** The part of a `Context` that only a script with a watcher has. */
+/** The part of a `Context` that only the shells of a test have. */
 export interface Watch {
   readonly site?: Site | undefined;
   /** The `caller` of the next site. */
   readonly caller?: Site | undefined;
   /** Gets the failure of each statement directly inside `site`. */
   readonly last: { failure?: { readonly site: Site; readonly exitCode: number } | undefined };
+  readonly noteFailure: ScriptWatcher['noteFailure'];
   /** The innermost running command. */
   readonly step: Step;
   /** `|| true` follows a command around this one. */

@@ -42,6 +42,8 @@ export interface SessionOptions {
   readonly simulatesTime?: boolean;
   /** With it, a script does not wait for the jobs that it leaves behind. */
   readonly watcher?: ScriptWatcher | undefined;
+  /** For a shell without a watcher that runs inside a command of a test, as in `docker exec`. */
+  readonly noteFailure?: ScriptWatcher['noteFailure'] | undefined;
   readonly reportProblem?: Session['reportProblem'];
 }
 
@@ -240,13 +242,14 @@ export class ShellSession {
       watcher,
       reportProblem,
     };
+    const noteFailure = watcher?.noteFailure.bind(watcher) ?? this.options.noteFailure;
     const shared = {
       state,
       channels,
       session,
       process: state.isInteractive ? caller : changedInvocation(caller, { stopScript }),
       runner: interpreter,
-      watch: watcher && firstWatch(),
+      watch: noteFailure && firstWatch(noteFailure),
     };
     const main = scheduler.start((task) => action({ ...shared, task, scratchFiles: [], loopDepth: 0, callDepth: 0 }));
     return scheduler.runUntilEnd(main, sleep);

@@ -61,7 +61,7 @@ export async function runToolInShell(context: Context, name: string, args: reado
     ...waitsOfTool(context, limit ? task.sleep : sleepOf(context, [name, ...args])),
     timeLimit: limit ?? outerLimit,
     forgetInterrupt,
-    ...(outcome && { test: testRequestOf(context) }),
+    ...(outcome && session.watcher && { test: testRequestOf(context) }),
     caller: () => (isTyped ? 'person' : 'script'),
   });
   const streams = streamsOf(context);

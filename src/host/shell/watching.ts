@@ -13,21 +13,21 @@ type Run = (context: Context) => Promise<number>;
 /** Runs a statement as the present site. */
 export async function atSite(context: Context, { pipelines, source, isJob }: Statement, run: Run): Promise<number> {
   const { state, watch, session } = context;
-  if (!watch) return run(context);
+  if (!watch || !session.watcher) return run(context);
   const file = state.calls[0]?.file;
   const line = context.trap && !context.isInFunction ? undefined : pipelines[0]?.commands[0]?.line;
   // The text of `bash -c` is a part of its caller's line.
   const site =
     file === undefined ? { ...watch.caller!, command: source } : { file, line, command: source, caller: watch.caller };
   const last: Watch['last'] = {};
-  session.watcher!.site = site;
+  session.watcher.site = site;
   let exitCode = 1;
   try {
     exitCode = await run({ ...context, watch: { ...watch, site, last } });
     return exitCode;
   } catch (error) {
     if (error instanceof Leave) exitCode = error.exitCode;
-    if (error instanceof Unsupported) session.watcher!.noteObstacle({ kind: 'limit', message: error.message }, site);
+    if (error instanceof Unsupported) session.watcher.noteObstacle({ kind: 'limit', message: error.message }, site);
     throw error;
   } finally {
     const origin = last.failure?.exitCode === exitCode ? last.failure : { site, exitCode };
@@ -42,8 +42,15 @@ export function calledWatch(watch: Watch | undefined, hasArguments = true): Watc
 }
 
 /** The watch with which a script begins. */
-export function firstWatch(): Watch {
-  return { last: {}, step: new Step(), leadsByFile: new Map(), awaited: new Map(), stepsByJob: new WeakMap() };
+export function firstWatch(noteFailure: Watch['noteFailure']): Watch {
+  return {
+    noteFailure,
+    last: {},
+    step: new Step(),
+    leadsByFile: new Map(),
+    awaited: new Map(),
+    stepsByJob: new WeakMap(),
+  };
 }
 
 /** Call it with the error of a builtin, or of a program that the shell contains. */

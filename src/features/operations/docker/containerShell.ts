@@ -10,6 +10,7 @@ import { changedInvocation, runWithInvocation } from '../../../host/process/comm
 import { cannotExecuteExitCode, interruptedExitCode, notFoundExitCode } from '../../../host/process/exitCodes';
 import { CommandError } from '../../../host/shell/errors';
 import { needsMoreInput } from '../../../host/shell/needsMoreInput';
+import type { Handling } from '../../../host/shell/outcomes';
 import { ShellSession } from '../../../host/shell/shellSession';
 import type { Streams } from '../../../host/terminal/streams';
 import { scriptNames, toolNames } from '../../../kafka/tools/registry';
@@ -62,6 +63,8 @@ export class ContainerShell {
   private readonly networkOwner: string;
   private runningTools = 0;
   private sleptMs = 0;
+  /** Only in a test. */
+  private readonly handlings = new Map<CommandResult, () => Handling>();
 
   constructor(
     private readonly call: DockerCall,
@@ -244,6 +247,7 @@ export class ContainerShell {
       ...this.start,
       system: { files: this.files.files, paths: posixPaths, user, processes, generators },
       reportProblem: this.context.reportProblem,
+      noteFailure: this.context.streams.notes.test && ((result, _, handling) => this.handlings.set(result, handling)),
       extraPrograms: containerPrograms(this.container, (message) => this.localized(message)),
       tools: {
         names: [],
@@ -268,6 +272,9 @@ export class ContainerShell {
       return await session.run(line, streams, this.sleep);
     } finally {
       this.files.reportChangedMounts();
+      const { inner } = this.context.streams.notes;
+      for (const [at, result] of inner.entries())
+        if (this.handlings.get(result)?.() === 'handled') inner[at] = { ...result, isHandled: true };
     }
   }
 

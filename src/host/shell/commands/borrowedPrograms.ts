@@ -127,6 +127,7 @@ async function execute(
     return lacksInput ? undefined : { output, errors: result.stderr, exitCode: result.exitCode };
   } catch (error) {
     if (lacksInput) return undefined;
+    if (error instanceof Error) noteMissingFileIn(context, error.message);
     throw error instanceof Signalled || error instanceof FatalError
       ? error
       : new CommandError((error as Error).message);

@@ -148,6 +148,8 @@ describe('in a container,', () => {
     [`docker exec k ${list} --list`, null],
     [`docker exec k ${list} --describe --topic none || true`, null],
     [`docker exec k bash -c '${list} --describe --topic none; true'`, 'kafka-topics has an error'],
+    [`docker exec k bash -c '${list} --describe --topic none || echo none'`, null],
+    [`docker exec k ${list} --describe --topic none 2>&1 | grep -q exist || exit 1`, null],
     ["docker exec k bash -c 'curl x; true' || true", 'a command cannot run'],
     ['docker stats || true', 'a command cannot run'],
     ['docker inspect k', 'a command cannot run'],

@@ -160,7 +160,7 @@ export class Recorder implements PromptRecorder {
     const positions = { before: before.key, after: this.position().key };
     if (positions.after !== positions.before) script.forgetUndone();
     script.add({
-      text: exitCode === 0 ? text : withExpectedFailure(text, line),
+      text: exitCode === 0 ? text : withExpectedFailure(text, line, exitCode),
       ...(runs.length > 0 && { positions }),
       isInit: action === 'kafka-lab init',
     });

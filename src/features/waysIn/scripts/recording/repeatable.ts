@@ -4,6 +4,7 @@ import { optionValue } from '../../../../base/typedCall';
 import { unlessFailed } from '../../../../base/unlessFailed';
 import { fileSystem } from '../../../../host/host';
 import { absolutePath } from '../../../../host/process/commandState';
+import { isSignalExitCode } from '../../../../host/process/exitCodes';
 import { type CommandNode, onlyCommandOf } from '../../../../host/shell/syntax';
 import { readKafkaCall } from '../../../common/command/arguments/kafkaCall';
 import { type CommandLine, nodesIn, wordsOfCommand, writtenFiles } from '../scriptLines';
@@ -59,8 +60,12 @@ export function commandsForEditedFiles({ statements }: CommandLine): readonly st
   });
 }
 
-/** A script fails as a test if a command fails without being expected to. */
-export function withExpectedFailure(text: string, { statements: [statement, ...others] }: CommandLine): string {
-  const [pipeline, ...later] = statement!.pipelines;
-  return others.length === 0 && later.length === 0 && !pipeline!.isNegated ? `! ${text}` : `${text}\ntrue`;
+/**
+ * A script fails as a test if a command fails without being expected to. A `!` requires the failure, so it does not
+ * fit a command that a signal has ended.
+ */
+export function withExpectedFailure(text: string, { statements }: CommandLine, exitCode: number): string {
+  const [pipeline, ...later] = statements[0]!.pipelines;
+  const isAlone = statements.length === 1 && later.length === 0 && !pipeline!.isNegated;
+  return isAlone && !isSignalExitCode(exitCode) ? `! ${text}` : `${text}\ntrue`;
 }
