@@ -103,7 +103,7 @@ exit 0
 
     Broker 4 becomes the active controller.
     The first broker that creates the znode /controller becomes the controller.
-    In Kafka, chance decides which of 2, 3, 4 wins.
+    In Kafka, it is chance whether 2, 3 or 4 wins.
 
     Broker 2 has taken over.
 
