@@ -32,9 +32,13 @@ test('no command is put together as a string', () => {
   expect(found).toEqual([]);
 });
 
-test('no sentence puts a value into a command that takes a group or a path', () => {
-  const takesAnyText =
-    /(?:kafka-lab (?:explain|lab (?:lint|run|new|report)|import|export|shell)|--(?:group|compose|like|\S+-file)) \{\d/;
-  expect(takesAnyText.test('See: kafka-lab explain {0}')).toBe(true);
-  expect(Object.keys(korean).filter((sentence) => takesAnyText.test(sentence))).toEqual([]);
+/** A sentence may name a command, as in "kafka-lab serve stops". It suggests one after a colon, or in brackets. */
+const suggestion = new RegExp(
+  `(?:: |\\(|\`|, or |, then )${program} (?!runs |simulates |has )[a-z{-]|: \\S+-start FILE`,
+);
+
+test('no sentence has a command that it suggests as text', () => {
+  const madeUp = ['See: kafka-lab explain {0}', 'It has ended (kafka-lab log 1)', 'List them: kafka-topics --list'];
+  expect(madeUp.filter((sentence) => suggestion.test(sentence))).toEqual(madeUp);
+  expect(Object.keys(korean).filter((sentence) => suggestion.test(sentence))).toEqual([]);
 });

@@ -22,8 +22,7 @@ export const containerSentences = {
   'its cluster id is {0}, but the cluster has the id {1}': '노드의 클러스터 ID({0})가 클러스터의 ID({1})와 다릅니다',
   'InconsistentClusterIdException: {0} has the id of an earlier cluster. ZooKeeper needs a volume too.':
     'InconsistentClusterIdException: {0}에 이전 클러스터의 ID가 남아 있습니다. ZooKeeper에도 볼륨이 필요합니다.',
-  'To delete the old data: docker compose down -v (in a mounted folder: kafka-lab reset)':
-    '이전 데이터 삭제: docker compose down -v (마운트한 폴더라면 kafka-lab reset)',
+  'To delete the old data: {0} (in a mounted folder: {1})': '이전 데이터 삭제: {0} (마운트한 폴더라면 {1})',
   'it would begin a second cluster, because only {0} has the metadata of this one':
     '이 클러스터의 메타데이터가 {0}에만 있어서 별도의 클러스터를 시작하게 됩니다',
   'kafka-lab: {0} has taken the id {1} with an empty disk.':

@@ -3,12 +3,11 @@ export const scriptSentences = {
   'Scripts:': '스크립트:',
   'Only the installed kafka-lab tests and converts scripts. Here, run one with: bash FILE':
     '스크립트 테스트와 변환은 설치한 kafka-lab에서만 됩니다. 여기서 스크립트 실행하기: bash FILE',
-  'run has no sleep. Use cluster.shell, in which sleep moves the clock, or run: kafka-lab clock advance {0}':
-    'run에는 sleep이 없습니다. sleep이 시계를 움직이는 cluster.shell을 쓰거나 다음을 실행하세요: kafka-lab clock advance {0}',
+  'run has no sleep. Use cluster.shell, in which sleep moves the clock, or run: {0}':
+    'run에는 sleep이 없습니다. sleep이 시계를 움직이는 cluster.shell을 쓰거나 다음을 실행하세요: {0}',
   'The release has changed. The old cluster had Kafka {0} ({1}): --profile {2}':
     '버전이 바뀌었습니다. 이전 클러스터는 Kafka {0}({1})입니다: --profile {2}',
-  'Next time, start over with the same release: kafka-lab reset':
-    '다음에 같은 버전으로 처음부터 다시 하려면: kafka-lab reset',
+  'Next time, start over with the same release: {0}': '다음에 같은 버전으로 처음부터 다시 하려면: {0}',
 
   // The help of test.
   "a script, a folder with .sh files, or a Markdown file. Words after -- are the scripts' arguments":

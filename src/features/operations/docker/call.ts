@@ -1,3 +1,4 @@
+import { fixedCommand } from '../../../base/text/phrase';
 import { fileSystem } from '../../../host/host';
 import { basename, dirname, join } from '../../../host/paths';
 import { absolutePath } from '../../../host/process/commandState';
@@ -47,7 +48,8 @@ export class DockerCall {
   select(words: readonly string[]): readonly Container[] {
     const { isCompose } = this.line;
     if (words.length === 0 && isCompose) return this.enabled(this.containers).filter(isSimulated);
-    if (words.length === 0) throw new CliRefusal(['{0} needs the name of a container. See: docker ps -a', this.title]);
+    if (words.length === 0)
+      throw new CliRefusal(['{0} needs the name of a container. See: {1}', this.title, fixedCommand`docker ps -a`]);
     const found = [...new Set(words.flatMap((word) => (isCompose ? this.ofService(word) : this.named(word))))];
     for (const each of found) requireSimulated(each, this.line.command === 'exec' ? this.project : undefined);
     return found;

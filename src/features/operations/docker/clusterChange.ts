@@ -1,5 +1,5 @@
 import { profiles } from '../../../base/profiles/profiles';
-import type { Message } from '../../../base/text/phrase';
+import { fixedCommand, type Message } from '../../../base/text/phrase';
 import { composeMigrationMessage } from '../../../sim/model/composeFile';
 import { projectOf } from '../../../sim/model/containers';
 import type { ClusterView } from '../../../sim/model/turn';
@@ -32,7 +32,11 @@ export function requireSimulatedChange(
   throw new NotSimulated([
     '{0} {1}',
     ['{0} {1}', ['No container was changed.'], change],
-    ['To delete the old data: docker compose down -v (in a mounted folder: kafka-lab reset)'],
+    [
+      'To delete the old data: {0} (in a mounted folder: {1})',
+      fixedCommand`docker compose down -v`,
+      fixedCommand`kafka-lab reset`,
+    ],
   ]);
 }
 

@@ -1,4 +1,4 @@
-import { offering } from '../../../base/text/phrase';
+import { fixedCommand, offering } from '../../../base/text/phrase';
 import { type Container, isUp } from '../../../sim/model/containers';
 import { isBroker, isConsideredAlive } from '../../../sim/model/liveness';
 import { CliRefusal } from '../../common/command/context';
@@ -47,7 +47,11 @@ function notSimulated(): CliRefusal {
 function healthOf({ name, state, nodeId, hasHealthCheck }: Container, { context }: DockerCall): string {
   if (!hasHealthCheck)
     throw new CliRefusal(
-      offering('outage', ['{0} has no health status. It needs a healthcheck, and then: docker compose up -d', name]),
+      offering('outage', [
+        '{0} has no health status. It needs a healthcheck, and then: {1}',
+        name,
+        fixedCommand`docker compose up -d`,
+      ]),
     );
   if (state !== 'running') return 'unhealthy';
   if (nodeId === undefined) return 'healthy';

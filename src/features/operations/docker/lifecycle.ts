@@ -73,7 +73,9 @@ export async function changeState(call: DockerCall, command: keyof typeof stateC
     if (reason) throw daemonError(container, reason);
   }
   if (line.isCompose && command === 'start' && selected.length === 0)
-    throw new CliRefusal(offering('outage', ['There is no container to start. Create them: docker compose up -d']));
+    throw new CliRefusal(
+      offering('outage', ['There is no container to start. Create them: {0}', fixedCommand`docker compose up -d`]),
+    );
   const signal = options.get('--signal')?.at(-1);
   const chosen = signal === undefined ? operations : [operationOfSignal(call, signal)];
   const names = containers.map(({ name }) => name);

@@ -1,4 +1,4 @@
-import { offering } from '../../../base/text/phrase';
+import { fixedCommand, offering } from '../../../base/text/phrase';
 import { isZooKeeper } from '../../../sim/cluster/containers/storedProject';
 import { type Container, networksOf } from '../../../sim/model/containers';
 import { connectContainer, disconnectContainer, isCutOff } from '../../../sim/operations/containers';
@@ -45,9 +45,10 @@ export function changeConnection(call: DockerCall): number {
   if (!isMember && isConnect)
     throw new NotSimulated(
       offering('outage', [
-        'Add {0} to the networks of {1} in the file, then: docker compose up -d',
+        'Add {0} to the networks of {1} in the file, then: {2}',
         key,
         container.service,
+        fixedCommand`docker compose up -d`,
       ]),
     );
   if (isMember && !isOneCut(call, container))

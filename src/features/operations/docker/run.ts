@@ -1,4 +1,4 @@
-import { offering } from '../../../base/text/phrase';
+import { fixedCommand, offering } from '../../../base/text/phrase';
 import { absolutePath } from '../../../host/process/commandState';
 import { runContainerName } from '../../../sim/model/clientLocations';
 import { type ContainerSpec, type Mount, networksOf, temporaryContainer } from '../../../sim/model/containers';
@@ -37,9 +37,10 @@ export function run(call: DockerCall): Promise<number> {
   if (words.length === 0 || options.has('--detach'))
     throw new NotSimulated(
       offering('outage', [
-        '{0} runs only a tool or a shell in the foreground. Add other containers to {1}, then: docker compose up -d',
+        '{0} runs only a tool or a shell in the foreground. Add other containers to {1}, then: {2}',
         title,
         call.project.file,
+        fixedCommand`docker compose up -d`,
       ]),
     );
   const mounts = [...(options.get('--volume') ?? []).map(typedMount), ...template.mounts];
@@ -53,7 +54,11 @@ function ofImage(call: DockerCall, image: string, network: string): Template {
   if (tools) return { image, family: kafka?.family, tools, mounts: [], network: networkNamed(call, network) };
   const refusal = ['kafka-lab does not simulate {0}', `${call.title} ${image}`] as const;
   throw new NotSimulated(
-    withSubstitute(refusal[1], refusal, ['{0}. Real programs can connect to: kafka-lab serve', refusal]),
+    withSubstitute(refusal[1], refusal, [
+      '{0}. Real programs can connect to: {1}',
+      refusal,
+      fixedCommand`kafka-lab serve`,
+    ]),
   );
 }
 

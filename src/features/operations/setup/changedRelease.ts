@@ -1,4 +1,5 @@
 import { modeNames } from '../../../base/profiles/profiles';
+import { fixedCommand } from '../../../base/text/phrase';
 import { unlessFailed } from '../../../base/unlessFailed';
 import { hasCurrentLayout, requireCluster } from '../../../storage/store/clusterFile';
 import type { CliContext } from '../../common/command/context';
@@ -25,5 +26,5 @@ export async function notingChangedRelease(context: CliContext, init: () => Prom
     modeNames[before.mode],
     before.id,
   ]);
-  printWrapped(context, ['Next time, start over with the same release: kafka-lab reset']);
+  printWrapped(context, ['Next time, start over with the same release: {0}', fixedCommand`kafka-lab reset`]);
 }

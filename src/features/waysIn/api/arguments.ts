@@ -22,6 +22,7 @@ import { splitShellWords } from '../../../base/text/typedWords';
 import { dockerNames } from '../../../host/process/dockerNames';
 import { toolNames } from '../../../kafka/tools/registry';
 import { clockModes } from '../../../sim/model/time';
+import { suggested } from '../../common/command/hints/suggestedCommand';
 import type { ClusterOptions, RunOptions, ServeOptions, ShellOptions } from './types';
 
 // Callers in JavaScript have no type checks, so this file checks what they pass to the API.
@@ -162,8 +163,8 @@ export function parseCommand(command: unknown): Call {
   const name = commandNameIn(program);
   if (name === 'sleep')
     throw new PhraseError([
-      'run has no sleep. Use cluster.shell, in which sleep moves the clock, or run: kafka-lab clock advance {0}',
-      /^\d+$/.test(argv[0] ?? '') ? `${argv[0]}s` : '10s',
+      'run has no sleep. Use cluster.shell, in which sleep moves the clock, or run: {0}',
+      suggested`kafka-lab clock advance ${/^\d+$/.test(argv[0] ?? '') ? `${argv[0]}s` : '10s'}`,
     ]);
   if (name !== 'kafka-lab' && !toolNames.includes(name) && !dockerNames.includes(name))
     throw new PhraseError([

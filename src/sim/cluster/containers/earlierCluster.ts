@@ -21,7 +21,11 @@ export function earlierClusterProblem(view: ClusterView, broker: ClusterNode): C
     message: [
       '{0} {1}',
       ['InconsistentClusterIdException: {0} has the id of an earlier cluster. ZooKeeper needs a volume too.', dir],
-      ['To delete the old data: docker compose down -v (in a mounted folder: kafka-lab reset)'],
+      [
+        'To delete the old data: {0} (in a mounted folder: {1})',
+        fixedCommand`docker compose down -v`,
+        fixedCommand`kafka-lab reset`,
+      ],
     ],
     failure: { reason: 'other-owner', message, storedId: id, storedClusterId: earlierClusterId },
   };
@@ -31,7 +35,11 @@ function lostClusterProblem(view: ClusterView, broker: ClusterNode): ContainerPr
   const { id } = broker;
   const { clusterId } = view;
   const advice: Message = projectOf(view)
-    ? ['To delete the old data: docker compose down -v (in a mounted folder: kafka-lab reset)']
+    ? [
+        'To delete the old data: {0} (in a mounted folder: {1})',
+        fixedCommand`docker compose down -v`,
+        fixedCommand`kafka-lab reset`,
+      ]
     : [
         'For a new cluster, kill all brokers and run kafka-server-start with empty log.dirs, or: {0}',
         fixedCommand`kafka-lab reset`,
