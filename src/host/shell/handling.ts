@@ -44,8 +44,8 @@ export async function followProgram(context: Context, words: readonly string[], 
   Object.assign(step, { words, exit: [] });
   try {
     const exitCode = await run(context);
-    if (isTest(words)) noteTest(context, exitCode);
     if (exitCode === 0 && !step.exit.some(({ outcome }) => outcome.isOpen)) noteSuccess(context, words);
+    if (isTest(words)) noteTest(context, exitCode);
     return exitCode;
   } finally {
     step.exit = [...earlier, ...step.exit];

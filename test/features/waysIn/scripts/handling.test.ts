@@ -98,7 +98,8 @@ describe('a missing file', () => {
       'read -r a < none || a=0; a=$(< none) || a=0; if ! . ./none; then :; fi; cp none b || true',
       'grep -s a none; jq . none 2> /dev/null; . ./none 2> /dev/null; rm -f none',
       `awk 'BEGIN { if ((getline line < "none") < 0) print "none" }'`,
-      'for i in 1 2; do grep -q up log && break; echo up > log; done',
+      `{ sleep 2; kafka-console-consumer ${server} --topic pay --from-beginning > log; } &`,
+      'kafka-lab produce pay up; for i in $(seq 30); do grep -q up log && break; sleep 1; done',
     ];
     expect((await resultOf(lines.join('\n'))).reason).toBeNull();
   });
