@@ -29,7 +29,7 @@ export function addSnapshotCommand(program: Command, context: CliContext): void 
     .command('restore')
     .purpose('changes', { on: 'snapshot' })
     .argument('<name>', 'a name from kafka-lab snapshot list', snapshotName)
-    .description('return to a snapshot; all later changes are lost')
+    .description('return to a snapshot; the replaced cluster is kept until the next restore')
     .addHelpText('after', example('kafka-lab snapshot save healthy', 'kafka-lab snapshot restore healthy'))
     .action((name: string) => returnToSnapshot(context, name));
   snapshot

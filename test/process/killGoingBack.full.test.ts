@@ -74,7 +74,8 @@ test(
       // A killed process has no exit code.
       if (exitCode !== null) continue;
       killed++;
-      const known = /^(?:cluster\.db(?:-wal|-shm)?|\.new-\w+(?:-journal)?|snapshots|(?:s|t|imported)\.db)$/;
+      const known =
+        /^(?:cluster\.db(?:-wal|-shm)?|\.new-\w+(?:-journal)?|snapshots|(?:s|t|imported|_before-restore-\d+)\.db)$/;
       // The only extra files that a kill may leave are temporary ones (.new-N). The next command that writes to their
       // folder deletes them.
       const left = [...readdirSync(sandbox.home), ...readdirSync(join(sandbox.home, 'snapshots'))];

@@ -1,6 +1,7 @@
 import { compareTexts } from '../../base/compareTexts';
 import { fixedCommand, type Phrase } from '../../base/text/phrase';
-import { ClusterFileError, NoClusterError, withFileErrors } from '../../host/files/fileErrors';
+import { unlessThrown } from '../../base/unlessFailed';
+import { ClusterFileError, DamagedFileError, NoClusterError, withFileErrors } from '../../host/files/fileErrors';
 import { requireTrusted } from '../../host/files/ownership';
 import { unlessMissing } from '../../host/files/unlessMissing';
 import { fileSystem } from '../../host/host';
@@ -18,9 +19,17 @@ const allowedName = /^[A-Za-z0-9][A-Za-z0-9._-]*$/;
 /** The name of the snapshot with the first state of a cluster that was imported or copied from a real cluster. */
 export const importedSnapshotName = 'imported';
 
+/** The user's own snapshots cannot begin with an underscore, so `restoreWithWayBack` never deletes one of them. */
+const wayBackPrefix = '_before-restore-';
+
+/** Whether this is a name that `restoreWithWayBack` gives to a replaced cluster. */
+export function isWayBackName(name: string): boolean {
+  return name.startsWith(wayBackPrefix) && /^\d{1,15}$/.test(name.slice(wayBackPrefix.length));
+}
+
 /** Whether a snapshot may have this name: a plain file name that is not hidden and does not look like an option. */
 export function isSnapshotName(name: string): boolean {
-  return allowedName.test(name) && name.length <= maxNameLength;
+  return (allowedName.test(name) && name.length <= maxNameLength) || isWayBackName(name);
 }
 
 /** A stored state of a cluster. */
@@ -81,6 +90,32 @@ export function saveAutomaticSnapshot(clusterPath: string, name: string, wallClo
  */
 export function restoreSnapshot(clusterPath: string, name: string, wallClock: () => number): void {
   restoreCluster(requireSnapshot(clusterPath, name), clusterPath, wallClock);
+}
+
+/**
+ * Like `restoreSnapshot`, but keeps the replaced cluster as a snapshot. Each such copy gets a new name, and the earlier
+ * ones are deleted last. So a failed or killed command loses nothing, even if it restores such a copy.
+ * @returns the name of the copy; undefined if the cluster was missing or damaged
+ */
+export function restoreWithWayBack(clusterPath: string, name: string, wallClock: () => number): string | undefined {
+  requireSnapshot(clusterPath, name);
+  const earlier = snapshotsOf(clusterPath).filter((each) => isWayBackName(each.name));
+  const lastNumber = Math.max(0, ...earlier.map((each) => Number(each.name.slice(wayBackPrefix.length))));
+  const save = (): string => {
+    const newName = wayBackPrefix + (lastNumber + 1);
+    saveSnapshot(clusterPath, newName, wallClock);
+    return newName;
+  };
+  const wayBack = pathExists(clusterPath) ? unlessThrown(DamagedFileError, save) : undefined;
+  const remove = (path: string): void => withFileErrors(path, 'written', () => fileSystem().removeIfExists(path));
+  try {
+    restoreSnapshot(clusterPath, name, wallClock);
+  } catch (error) {
+    if (wayBack !== undefined) remove(snapshotPathOf(clusterPath, wayBack));
+    throw error;
+  }
+  if (wayBack !== undefined) for (const { path } of earlier) remove(path);
+  return wayBack;
 }
 
 /** @throws ClusterFileError when the snapshot does not exist or is controlled by another user */

@@ -51,6 +51,9 @@ export const fileSentences = {
     '{0}{은/는} kafka-lab reset이 사용하는 이름입니다. 다른 이름을 쓰세요',
   'Saved snapshot {0}. To return to it: {1}': '스냅샷 {0}{을/를} 저장했습니다. 복원하기: {1}',
   'Restored snapshot {0}': '스냅샷 {0}{을/를} 복원했습니다',
+  'To return to the replaced cluster: {0}': '복원 전의 클러스터로 돌아가기: {0}',
+  'The name {0} is reserved for a replaced cluster. Choose another name':
+    '{0}{은/는} 복원 전의 클러스터를 보관할 때 쓰는 이름입니다. 다른 이름을 쓰세요',
   'No snapshots yet. Save one with: {0}': '아직 스냅샷이 없습니다. 저장하기: {0}',
   damaged: '손상됨',
   Snapshot: '스냅샷',

@@ -174,7 +174,8 @@ export const helpSentences = {
   'save the cluster as it is now': '현재 클러스터를 저장합니다',
   'letters, digits, dots, dashes and underscores': '영문자, 숫자, 점, 하이픈, 밑줄로 된 이름',
   'replace a snapshot with this name': '이름이 같은 스냅샷을 덮어씁니다',
-  'return to a snapshot; all later changes are lost': '스냅샷을 복원합니다. 이후의 변경은 모두 사라집니다',
+  'return to a snapshot; the replaced cluster is kept until the next restore':
+    '스냅샷을 복원합니다. 복원 전의 클러스터는 다음 복원 때까지 보관됩니다',
   'a name from kafka-lab snapshot list': 'kafka-lab snapshot list에 나오는 이름',
   'list the snapshots of this cluster': '이 클러스터의 스냅샷 목록을 보여 줍니다',
   'delete a snapshot': '스냅샷을 삭제합니다',

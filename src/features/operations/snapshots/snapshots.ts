@@ -10,7 +10,8 @@ import { basename, dirname, join } from '../../../host/paths';
 import {
   deleteSnapshot,
   importedSnapshotName,
-  restoreSnapshot,
+  isWayBackName,
+  restoreWithWayBack,
   type Snapshot,
   saveSnapshot,
   snapshotsOf,
@@ -30,6 +31,8 @@ export function takeSnapshot(context: CliContext, name: string, { force }: { rea
   const isSameName = ignoresCaseAt(context.path) ? equalsIgnoringCase : Object.is;
   if (isSameName(name, importedSnapshotName))
     throw new CliRefusal(['The name {0} is reserved for kafka-lab reset. Choose another name', name]);
+  if (isWayBackName(name))
+    throw new CliRefusal(['The name {0} is reserved for a replaced cluster. Choose another name', name]);
   const forceCommand = suggested`kafka-lab snapshot save --force ${name}`;
   const existing = force ? undefined : snapshotsOf(context.path).find((each) => isSameName(each.name, name));
   if (existing)
@@ -56,9 +59,12 @@ function ignoresCaseAt(path: string): boolean {
 
 /** `kafka-lab snapshot restore` */
 export function returnToSnapshot(context: CliContext, name: string): void {
-  restoreSnapshot(context.path, name, context.wallClock);
+  const wayBack = restoreWithWayBack(context.path, name, context.wallClock);
   renewMarkers(context);
   context.out(localized(context, ['Restored snapshot {0}', name]));
+  if (wayBack === undefined) return;
+  const command = suggested`kafka-lab snapshot restore ${wayBack}`;
+  context.out(localized(context, ['To return to the replaced cluster: {0}', command]));
 }
 
 /** `kafka-lab snapshot list` */
