@@ -102,6 +102,29 @@ describe('a line at the prompt', () => {
     expect(session.replies).toEqual([{ line: 'a\nb' }]);
   });
 
+  test.each([
+    ['$ a\noutput\n', '$ b\n'],
+    ['$ a', '$ b'],
+    ['$ a\n', 'b'],
+    ['a', '$ b'],
+    ['a', 'b'],
+  ])('keeps %j and %j apart, which were pasted while a command worked', (first, second) => {
+    const session = new Session();
+    for (const block of [first, second]) session.dialogue.paste(block);
+    session.read(prompt).dialogue.type('\r');
+    expect(session.replies).toEqual([{ line: 'a\nb' }]);
+  });
+
+  test.each([
+    ['a\n', 'a\nb'],
+    ['a ', 'a b'],
+  ])('continues a pasted %j at the prompt only if it had no line end', (first, line) => {
+    const session = new Session().read(prompt);
+    for (const block of [first, 'b']) session.dialogue.paste(block);
+    session.dialogue.type('\r');
+    expect(session.replies).toEqual([{ line }]);
+  });
+
   test('is wrapped again when the width changes', async () => {
     const session = new Session().read(prompt);
     session.dialogue.type('abcdefghi');

@@ -31,6 +31,8 @@ export class Dialogue {
   private draft = '';
   /** The last command that a click has put at the prompt. Unless the user changes it, it is no draft. */
   private clickedCommand = '';
+  /** The unsent text ends with a pasted block of whole lines. The next paste then begins a new line. */
+  private endsWithBlock = false;
 
   /** @param onChange called after a reading may have begun or ended */
   constructor(
@@ -69,6 +71,7 @@ export class Dialogue {
 
   /** @param data what the terminal sends for the keyboard */
   type(data: string): void {
+    this.endsWithBlock = false;
     for (const key of parseKeys(data)) {
       if (key.name === 'ctrl-c') this.interrupt();
       else if (this.display.hasScreen) this.send({ type: 'key', name: key.text ?? key.name });
@@ -85,7 +88,12 @@ export class Dialogue {
     const isForPrompt = this.kind === 'command' || (this.kind === undefined && isTranscript(plain));
     const isForShell = isForPrompt || this.kind === 'continuation';
     const commands = isForPrompt ? pastedCommands(plain) : plain;
-    this.typedAhead = this.typedAhead.concat(isForShell ? { name: 'text', text: commands } : pastedKeys(plain));
+    const keys = isForShell ? [{ name: 'text', text: commands }] : pastedKeys(plain);
+    // While a command works, the user sees no line that a second paste could continue.
+    const isBlock = this.kind === undefined || (isForPrompt && plain.endsWith('\n'));
+    if (this.endsWithBlock) this.typedAhead.push({ name: 'text', text: '\n' });
+    this.typedAhead = this.typedAhead.concat(keys);
+    this.endsWithBlock = isBlock && keys.at(-1)?.name === 'text';
     this.proceed();
   }
 
@@ -140,7 +148,10 @@ export class Dialogue {
     if (command && this.open) {
       const { text } = this.open.editor;
       if (command.runs) this.draft = text === this.clickedCommand || text === command.text ? '' : text;
-      else this.clickedCommand = command.text;
+      else {
+        this.clickedCommand = command.text;
+        this.endsWithBlock = false;
+      }
       this.open.editor.replace(command.text);
       if (command.runs) this.submit(this.open);
     }
