@@ -80,7 +80,7 @@ export class ReplayGrader implements Grader {
     const { catalog } = this;
     const file = catalog.findById(drill);
     if (!file) throw new CliRefusal(['its drill is {0}. Name the folder of that drill with --drills', drill]);
-    const replayed = await this.replay({ catalog, file, seed, level }, handIn, progress);
+    const { replayed } = await this.replay({ catalog, file, seed, level }, handIn, progress);
     return {
       kind: 'drill',
       name,
@@ -107,6 +107,7 @@ export class ReplayGrader implements Grader {
     const questions: LearnerAnswer[] = [];
     const drills: ReplayedDrill[] = [];
     let points = 0;
+    let tasksDone = works.filter((work) => 'answer' in work).length;
     for (const [index, task] of tasks.entries()) {
       const work = works.find((each) => each.task === index + 1);
       if (task.kind === 'question') {
@@ -114,13 +115,15 @@ export class ReplayGrader implements Grader {
         questions.push({ step: index + 1, index: 0, ...answer, afterSolution: false });
         if (answer.result === 'right') points += task.points;
       } else if (work && 'moves' in work) {
-        const replayed = await this.replay(task, work, progress);
+        const { replayed, hasDiagnosis } = await this.replay(task, work, progress);
+        // As for `exam next`, a drill without a diagnosis is skipped.
+        if (hasDiagnosis) tasksDone++;
         drills.push({ task: index + 1, ...replayed });
         points += (task.points * replayed.score.total) / 100;
       }
     }
     const score = Math.round((100 * points) / tasks.reduce((sum, task) => sum + task.points, 0));
-    const counts = { tasksDone: works.length, tasks: tasks.length };
+    const counts = { tasksDone, tasks: tasks.length };
     return { kind: 'exam', name, lab: examPrefix + id, score, ...counts, questions, drills };
   }
 
@@ -146,13 +149,14 @@ export class ReplayGrader implements Grader {
     { catalog, file, seed, level }: Omit<DrillTask, 'kind' | 'points'>,
     { moves, release }: PlayedDrill,
     progress: Phrase,
-  ): Promise<Omit<ReplayedDrill, 'task'>> {
+  ): Promise<{ readonly replayed: Omit<ReplayedDrill, 'task'>; readonly hasDiagnosis: boolean }> {
     if (moves.length > maxMoves) throw new CliRefusal(['a drill has more than {0} commands', maxMoves]);
     const host = hostWithProgress(this.context, moves, (replay) => ['{0}. {1}', progress, replay]);
-    const { score } = await withWorkBudget(moves.length, () =>
+    const { score, outcome } = await withWorkBudget(moves.length, () =>
       scoreAttempt(host, catalog, { file, seed, level, moves, release }, english, this.stages),
     );
-    return { drill: file.name, seed, level, commands: moves.length, score };
+    const replayed = { drill: file.name, seed, level, commands: moves.length, score };
+    return { replayed, hasDiagnosis: outcome.diagnoses.length > 0 };
   }
 }
 

@@ -48,8 +48,10 @@ export function startExam(context: CliContext, name: string, options: StartOptio
   const language = options.lang ?? userLanguage(context);
   if (isDrillRunning()) {
     if (RunningDrill.load(context).record.exam === undefined) throw otherDrillRuns();
-    keepMovesOfHandIn(context);
-    leaveDrill(home);
+    // A stored sitting may be handed in while its drill still runs. Its moves are then only in the drill's file.
+    const { state } = storedSitting(home);
+    if (state?.isHandedIn) markHandedIn(context, state);
+    if (isDrillRunning()) leaveDrill(home);
   }
   const tasks = exam.tasks.map((task) => (task.kind === 'question' ? { ...task, text: askedText(task) } : task));
   const stored = storedSitting(home);
@@ -66,15 +68,22 @@ export function startExam(context: CliContext, name: string, options: StartOptio
   return showTask(context, options);
 }
 
-/** An exam may have been handed in during a drill, whose moves are not in the sitting yet. */
-function keepMovesOfHandIn(context: CliContext): void {
-  const sitting = storedSitting(context.home).state;
-  const task = sitting?.isHandedIn ? sitting.tasks[sitting.current] : undefined;
-  const record = task && drillOf(context, sitting!)?.record;
-  if (task?.kind !== 'drill' || !record) return;
-  task.moves = record.moves;
-  task.release = record.release;
-  saveSitting(context.home, sitting!);
+/** Notes the hand-in. A running drill of the exam ends with it, because the file has that task as it is now. */
+export function markHandedIn(context: CliContext, sitting: Sitting): void {
+  if (drillOf(context, sitting)) endTask(context, { ...sitting, isHandedIn: true });
+  else saveSitting(context.home, { ...sitting, isHandedIn: true });
+}
+
+/** Ends the current task for good. The sitting keeps the moves of its drill. */
+function endTask(context: CliContext, sitting: Sitting): void {
+  const task = sitting.tasks[sitting.current];
+  const record = drillOf(context, sitting)?.record;
+  if (task?.kind === 'drill' && record) {
+    task.moves = record.moves;
+    task.release = record.release;
+  }
+  saveSitting(context.home, { ...sitting, current: sitting.current + 1 });
+  if (record) leaveDrill(context.home);
 }
 
 /** Continues the exam in the language of --lang. */
@@ -167,12 +176,7 @@ export function nextTask(context: CliContext, options: NextOptions): Promise<voi
       'Name the cause first: {0}. To go on without it, add --skip',
       fixedCommand`kafka-lab drill diagnose CAUSE:WHERE`,
     ]);
-  if (task.kind === 'drill' && record) {
-    task.moves = record.moves;
-    task.release = record.release;
-  }
-  saveSitting(context.home, { ...sitting, current: sitting.current + 1, isHandedIn: false });
-  if (record) leaveDrill(context.home);
+  endTask(context, { ...sitting, isHandedIn: false });
   return showTask(context, options);
 }
 

@@ -21,10 +21,10 @@ import { bundleKind, handInKind } from '../labs/handIns/handIn';
 import type { PracticeState } from '../labs/handIns/practiceState';
 import { hintAtOtherWork } from '../learn/workElsewhere';
 import { type DrillHandIn, type ExamHandIn, isPlayedDrill, type PlayedDrill, replayedKinds, type Work } from './handIn';
-import { loadSitting, type Sitting, saveSitting } from './sitting';
-import { drillOf } from './takeExam';
+import { loadSitting, type Sitting } from './sitting';
+import { drillOf, markHandedIn } from './takeExam';
 
-/** `kafka-lab exam hand-in`. It also works before the last task, and includes the commands of a running drill. */
+/** `kafka-lab exam hand-in`. It also works before the last task, and then ends a running drill. */
 export async function handInExam(context: CliContext, options: HandInOptions): Promise<void> {
   const sitting = loadSitting(context.home);
   const data = examHandIn(sitting, await learnerName(context, options), drillOf(context, sitting), context.readCall);
@@ -32,7 +32,7 @@ export async function handInExam(context: CliContext, options: HandInOptions): P
   const repeats = sitting.earlier?.filter(({ exam }) => exam === sitting.exam).length ?? 0;
   const subject = `exam-${sitting.exam}${repeats > 0 ? `-${repeats + 1}` : ''}`;
   const file = writeHandIn(context, replayedKinds.exam, data, subject, options.out);
-  saveSitting(context.home, { ...sitting, isHandedIn: true });
+  markHandedIn(context, sitting);
   const translate = translatorFor(sitting.language);
   const counts = [data.tasks.length, sitting.tasks.length] as const;
   context.out(translate(['Wrote {0}, with {1} of {2} tasks. Give it to your trainer.', file, ...counts]));
@@ -86,7 +86,7 @@ export async function handInAll(
   ];
   const bundle = { name, handIns, practice };
   const file = writeHandIn(context, bundleKind, bundle, 'all', options.out);
-  if (sitting) saveSitting(home, { ...sitting, isHandedIn: true });
+  if (sitting) markHandedIn(context, sitting);
   printWrapped(context, [
     'Wrote {0} (labs: {1}, drills: {2}, exams: {3}). It contains your answers and commands. Give it to your trainer.',
     file,

@@ -75,3 +75,19 @@ test("during an exam's drill, each way to hand in works or names one that does",
     });
   expect(await user.ok('kafka-lab lab hand-in --all --name ann')).toContain('exams: 1');
 });
+
+test.each([
+  ['exam hand-in', 'drill repair disk 1', 0],
+  ['lab hand-in --all', 'drill diagnose slow-follower:1', 1],
+])("%s ends an exam's drill, which after %s counts as %i done", async (handIn, move, tasksDone) => {
+  const user = new User();
+  user.write('exam.yaml', 'id: one\ntitle: One\nseed: 2\ntasks:\n  - drill: 1\n');
+  await user.ok('kafka-lab exam start exam.yaml', `kafka-lab ${move}`);
+  // The second file is written after the end of the drill.
+  for (const file of ['first.json', 'second.json']) {
+    await user.ok(`kafka-lab ${handIn} --name ann --out ${file}`);
+    const { data } = JSON.parse(await user.ok(`kafka-lab lab report ${file} --exam exam.yaml --format json`));
+    expect(data).toMatchObject([{ tasksDone, drills: [{ commands: 1 }] }]);
+  }
+  await user.ok('kafka-lab lab start 1');
+});
