@@ -211,7 +211,7 @@ export class LessonService {
 function ownCluster(context: CliContext): OwnCluster {
   const hasCluster = fileSystem().exists(context.path);
   const isFromLink = context.home !== baseHome();
-  const place = hasCluster && !isFromLink ? context.withCluster(context.path, storyPlaceOf) : undefined;
+  const place = hasCluster && !isFromLink ? storyPlaceOf(context.path) : undefined;
   return { kind: 'own', hasCluster, isFromLink, ...place };
 }
 

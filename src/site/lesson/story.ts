@@ -2,7 +2,8 @@ import type { Message } from '../../base/text/phrase';
 
 const server = '--bootstrap-server localhost:9092';
 
-export const storyInit = 'kafka-lab init --seed 7';
+/** The clock is simulated, so the followers copy nothing while the visitor reads. */
+export const storyInit = 'kafka-lab init --seed 7 --clock script';
 
 /** Brings that cluster to the story's beginning. */
 export const storySetUp: readonly string[] = [
@@ -10,10 +11,18 @@ export const storySetUp: readonly string[] = [
   'kafka-lab produce orders tea milk',
 ];
 
+/** The state of the partition that a text describes. */
+export interface StoryFacts {
+  readonly leader: number;
+  /** The number of records on brokers 1, 2 and 3. */
+  readonly records: readonly number[];
+}
+
 /** What the visitor reads. The sentences mark code with backticks. */
 export interface StoryText {
   readonly title: Message;
   readonly sentences: readonly Message[];
+  readonly facts: StoryFacts;
   /** A command that proves the text. It does not run with the previous step, where it would tell the end. */
   readonly report?: string;
 }
@@ -36,6 +45,7 @@ const withoutWarnings = ' 2>/dev/null';
 export const storySteps: readonly StoryStep[] = [
   {
     title: ['Lose a record in one minute'],
+    facts: { leader: 1, records: [2, 2, 2] },
     sentences: [
       ['Three simulated Kafka brokers run in this tab.'],
       ['Broker 1 is the leader, and two followers copy its records.'],
@@ -47,6 +57,7 @@ export const storySteps: readonly StoryStep[] = [
   },
   {
     title: ['Acknowledged, but on one broker'],
+    facts: { leader: 1, records: [3, 2, 2] },
     sentences: [
       ['The leader has acknowledged `paid`, so the producer no longer keeps it.'],
       ['But look at the picture: only broker 1 has it.'],
@@ -57,6 +68,7 @@ export const storySteps: readonly StoryStep[] = [
   },
   {
     title: ['The record is lost'],
+    facts: { leader: 2, records: [3, 2, 2] },
     sentences: [
       ['Broker 2 is the new leader, and it never copied `paid`.'],
       ['The record is still on the disk of broker 1.'],
@@ -68,6 +80,7 @@ export const storySteps: readonly StoryStep[] = [
   },
   {
     title: ['Try it again'],
+    facts: { leader: 2, records: [2, 2, 2] },
     sentences: [
       ['It did not help.'],
       ['Broker 1 follows the new leader, so it deleted `paid`.'],
@@ -78,6 +91,7 @@ export const storySteps: readonly StoryStep[] = [
   },
   {
     title: ['Change only acks'],
+    facts: { leader: 1, records: [2, 2, 2] },
     sentences: [
       ['With `acks=all`, the producer waits for all brokers that are in sync (the ISR).'],
       ['The accident is the same, but timers cause it while the producer waits.'],
@@ -93,6 +107,7 @@ export const storySteps: readonly StoryStep[] = [
   },
   {
     title: ['The record survives'],
+    facts: { leader: 2, records: [3, 3, 3] },
     sentences: [
       ['Broker 1 died with the only copy again, but it had not acknowledged `paid`.'],
       ['So the producer still had the record, and sent it to the new leader.'],
@@ -105,6 +120,7 @@ export const storySteps: readonly StoryStep[] = [
 /** The text after the last step. */
 export const storyEnd: StoryText = {
   title: ['One record lost, one saved'],
+  facts: { leader: 2, records: [3, 3, 3] },
   sentences: [
     ['Broker 1 replaced the first attempt with the second, so all three brokers have `paid` once.'],
     ['With `acks=all`, the producer keeps a record until the whole ISR has it.'],
@@ -134,10 +150,13 @@ export function isStoryLine(line: string): boolean {
   return storySteps.some(({ commands }) => commands.length > 1 && line === storyLine(commands));
 }
 
-/** The number of commands since the cluster left the story. 0 if it is in the story, never was, or has finished it. */
-export function detourLength(commands: readonly string[]): number {
-  const first = commands.findIndex((line, at) => line !== storyCommands[at]);
-  return first < storySetUp.length || first >= storyCommands.length ? 0 : commands.length - first;
+/**
+ * The count for an undo that leads back into the story. 0 if there is none, or if the story is finished.
+ * @param afterUndos the cluster's commands after `undo 1`, `undo 2` and so on
+ */
+export function detourLength(afterUndos: readonly (readonly string[])[]): number {
+  const index = afterUndos.findIndex((commands) => placeAfter(commands) !== undefined);
+  return index < 0 || afterUndos[index]!.length === storyCommands.length ? 0 : index + 1;
 }
 
 /** Undefined if other commands have changed the cluster, because the story's texts may then be wrong. */

@@ -35,8 +35,7 @@ interface UndoneRow extends CommandRow {
  * @returns the kind 'taken' (success) with the undone commands, or 'too-few' with the number of available commands
  */
 export function undoCommands(view: StateView, count: number): UndoRedoResult {
-  const all = view.sql('SELECT id, words, changes, start FROM command ORDER BY id DESC').all() as CommandRow[];
-  const rows = all.filter((row) => startOf(row).meta[preparedMeta] === view.meta(preparedMeta));
+  const rows = undoableRows(view);
   const selected = firstChanges(rows, count);
   if (!selected) return tooFew(rows);
   // Failed node starts and failed leader elections are stored for the nodes' log files. If there are already undone
@@ -68,6 +67,19 @@ export function undoCommands(view: StateView, count: number): UndoRedoResult {
   view.sql("UPDATE sqlite_sequence SET seq = ? WHERE name = 'topic'").run(lastTopicRowId);
   setMeta(view, meta);
   return { kind: 'taken', commands: changesOf(selected) };
+}
+
+/** Table `meta` as it would be after an undo of one command, of two commands, and so on. */
+export function metaAfterUndos(view: StateView): readonly CommandStart['meta'][] {
+  return undoableRows(view)
+    .filter((row) => row.changes === 1)
+    .map((row) => startOf(row).meta);
+}
+
+/** The latest commands, newest first, without those that prepared a lab. */
+function undoableRows(view: StateView): readonly CommandRow[] {
+  const all = view.sql('SELECT id, words, changes, start FROM command ORDER BY id DESC').all() as CommandRow[];
+  return all.filter((row) => startOf(row).meta[preparedMeta] === view.meta(preparedMeta));
 }
 
 /**

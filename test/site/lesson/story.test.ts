@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import {
   detourLength,
@@ -7,13 +8,15 @@ import {
   storySetUp,
   storySteps,
 } from '../../../src/site/lesson/story';
+import { storyPlaceOf } from '../../../src/site/lesson/storyPlace';
 import { builtPackage } from '../../builtPackage.mjs';
+import { terminalFolder } from '../../features/advice/explain/terminalFolder';
 
 const { createCluster } = builtPackage();
 
 /** Plays the story's first steps. */
 async function play(stepCount: number, acks = 'all') {
-  const cluster = await createCluster({ seed: Number(storyInit.split(' ').at(-1)), throwOnFailure: false });
+  const cluster = await createCluster({ seed: Number(/--seed (\d+)/.exec(storyInit)![1]), throwOnFailure: false });
   onTestFinished(cluster.close);
   const failed: string[] = [];
   const count = storySetUp.length + storySteps.slice(0, stepCount).flatMap(({ commands }) => commands).length;
@@ -46,7 +49,8 @@ test('the second accident also loses its record with acks=1', async () => {
 });
 
 test('only a story that has begun and not ended has a way back', () => {
-  const after = (count: number) => detourLength([...storyCommands.slice(0, count), 'one', 'two']);
+  const after = (count: number) =>
+    detourLength([['one'], []].map((rest) => [...storyCommands.slice(0, count), ...rest]));
   expect([1, 2, 5, storyCommands.length].map(after)).toEqual([0, 2, 2, 0]);
 });
 
@@ -57,4 +61,29 @@ test('the place in the story follows the commands that have changed the cluster'
   expect(placeAfter(storyCommands)).toEqual({ step: storySteps.length, commandsDone: 0 });
   for (const commands of [after(-1), [...after(2), 'kafka-lab broker stop 2'], [...storyCommands, 'kafka-lab settle']])
     expect(placeAfter(commands)).toBeUndefined();
+});
+
+/** Runs commands, and returns the place that the guide reads after each one. */
+async function placesAfter(commands: readonly string[]) {
+  const { succeed, folder } = terminalFolder();
+  const places: ReturnType<typeof storyPlaceOf>[] = [];
+  for (const command of commands) {
+    await succeed(command, { isTerminal: false, sleep: async () => undefined });
+    places.push(storyPlaceOf(join(folder, '.kafka-lab', 'cluster.db')));
+  }
+  return places;
+}
+
+test('the facts of each text hold on the cluster of the story', async () => {
+  const places = await placesAfter([storyInit, ...storyCommands]);
+  const expected = places.map((_, count) => placeAfter(storyCommands.slice(0, count)));
+  expect(places.map((place) => place?.story)).toEqual(expected);
+});
+
+test.each([
+  ['a live clock', 'kafka-lab init --seed 7 --clock live', 2],
+  ['a longer session of the dead leader', `${storyInit} --broker-config broker.session.timeout.ms=60000`, 6],
+])('the same commands with %s are not the story', async (_, init, count) => {
+  const places = await placesAfter([init, ...storyCommands.slice(0, count)]);
+  expect(places.at(-1)?.story).toBeUndefined();
 });
