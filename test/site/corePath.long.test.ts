@@ -91,6 +91,7 @@ describe.skipIf(!browserPath)('a new user with only the HTML file', () => {
     await guide.getByLabel('The node, topic or group').fill(brokers[0]!);
     await visitor.press('Name the cause');
     await visitor.press('Finish the drill');
+    await visitor.press('Finish the drill', visitor.dialog);
     await visitor.waitForText(guide, /You passed with \d+ points/);
 
     await guide.locator('summary', { hasText: 'Hand in' }).click();
@@ -110,6 +111,7 @@ describe.skipIf(!browserPath)('a new user with only the HTML file', () => {
       await visitor.waitForText(guide, `task ${task} of 5`);
       await visitor.press(/^1\. /);
       await visitor.press('Next task');
+      await visitor.press('Next task', visitor.dialog);
     }
     for (const task of [4, 5]) {
       await visitor.waitForText(guide, new RegExp(`task ${task} of 5[\\s\\S]*Your diagnosis`));

@@ -44,6 +44,36 @@ describe.skipIf(!browserPath)("the guide's buttons", { timeout: 300_000 }, () =>
     await expectQuestion(visitor, 'Hand in', 'your unfinished exam');
   });
 
+  test("ask before they end an exam's drill or a running producer", async () => {
+    const visitor = await open();
+    const { terminal, guide, dialog, page } = visitor;
+    await terminal.run('kafka-lab exam start example; for n in 1 2 3; do kafka-lab exam next --skip; done');
+    await terminal.run('kafka-lab drill diagnose slow-follower:1');
+    await expectQuestion(visitor, 'Next task', 'Your diagnosis and your repair both count');
+    await terminal.run('kafka-lab exam hand-in --name kim');
+    await guide.locator('.site-story-button').waitFor();
+
+    await visitor.press('Open terminal 2');
+    const producer = new SiteTerminal(page, 1);
+    await producer.enter(`kafka-console-producer ${server} --topic orders`);
+    await producer.waitFor('reading');
+    await producer.enter('one');
+    await guide.getByTitle('kafka-lab undo 1').waitFor();
+    await terminal.run('kafka-lab broker stop 3');
+    await producer.enter('two');
+    await guide.getByTitle('kafka-lab undo 3').waitFor();
+    await expectQuestion(visitor, 'Lose a record in one minute', 'This ends the commands that run in the terminals');
+    await visitor.press('Close terminal 2');
+    await visitor.waitForText(dialog, 'This ends the command that runs in terminal 2');
+    await visitor.press('Cancel', dialog);
+    await producer.waitFor('reading');
+
+    await visitor.press('Undo, and go back to the story');
+    await visitor.waitForText(dialog, 'kafka-lab redo 3');
+    await visitor.press('Undo, and go back to the story', dialog);
+    await guide.locator('.site-story-button').waitFor();
+  });
+
   test.each([
     ['1', 1, `kafka-topics ${server} --create --topic orders`],
     ['3', 1, `echo ann:1 | kafka-console-producer ${server} --topic orders`],

@@ -96,6 +96,7 @@ describe.skipIf(!browserPath)('work in the page', { timeout: 300_000 }, () => {
     await guide.getByLabel('The node, topic or group that has it').fill('1');
     await visitor.press('Name the cause');
     await visitor.press('Finish the drill');
+    await visitor.press('Finish the drill', dialog);
     await terminal.waitForText('Finish anyway?');
     await terminal.waitFor('reading');
     await page.keyboard.type('n\n');

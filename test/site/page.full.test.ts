@@ -163,7 +163,9 @@ describe.skipIf(!browserPath)('the page', () => {
     await terminal.run('kafka-lab broker stop 1');
     await visitor.waitForText(suggestion, 'kafka-lab status');
     await visitor.press('Lose a record in one minute');
-    await guide.locator('.site-story-button').waitFor();
+    await visitor.waitForText(visitor.dialog, 'snapshot restore before-1');
+    await visitor.press('Begin the story');
+    await visitor.playStory();
     await terminal.run('kafka-lab snapshot restore before-1');
     await visitor.waitForText(suggestion, 'kafka-lab status');
   });
@@ -306,6 +308,7 @@ describe.skipIf(!browserPath)('the page', () => {
     expect(await topics()).toBe('orders\n');
     await dialog.getByRole('textbox').fill(describeOutput.join('\n'));
     await visitor.press('Import the cluster');
+    await visitor.press('Replace my cluster');
     await visitor.waitForText(dialog, /What the imported cluster does not know[\s\S]*min\.insync\.replicas/);
     await visitor.press('Look at the imported cluster');
     await terminal.waitForText('Imported: 1 topic');

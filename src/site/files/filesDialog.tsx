@@ -17,7 +17,7 @@ import { EditorDialog } from './editorDialog';
 import type { FileKind } from './fileKinds';
 import type { UserFile } from './fileService';
 import './files.css';
-import { downloadExport, downloadFile, replaceCluster, safeguardTexts, upload } from './transfers';
+import { askToReplaceCluster, downloadExport, downloadFile, upload } from './transfers';
 
 interface FileUse {
   readonly label: Message;
@@ -114,12 +114,13 @@ function FilesDialog({ dropped, onClose }: { readonly dropped: readonly File[]; 
     }
     const safeguard = await settle(engine().files.safeguard(activePlace.value));
     if (!safeguard.ok) return;
-    const run = () => {
-      replaceCluster(safeguard.value, words);
-      leaveForTerminal();
-    };
-    const texts: Phrase[] = [['The cluster in this file becomes your cluster.'], ...safeguardTexts(safeguard.value)];
-    confirmFirst({ title: file.name, texts, label, run });
+    askToReplaceCluster(safeguard.value, {
+      title: file.name,
+      text: ['The cluster in this file becomes your cluster.'],
+      label,
+      words,
+      onStart: leaveForTerminal,
+    });
   };
   const edit = async (file: UserFile) => {
     const text = await settle(engine().files.readText(activePlace.value, file.path));

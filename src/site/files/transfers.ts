@@ -1,14 +1,15 @@
 import { err, type Result } from '../../base/result';
-import { fixedCommand, type Phrase } from '../../base/text/phrase';
+import { fixedCommand, type Message, type Phrase } from '../../base/text/phrase';
 import { shellText } from '../../base/text/shell';
+import { confirmFirst } from '../page/confirmation';
 import { offerDownload } from '../page/download';
 import { engine } from '../page/engineClient';
 import { removeNotice, showNotice } from '../page/notices';
 import { language } from '../page/preferences';
 import {
   activePlace,
+  costOfFreeingTerminals,
   freeAllTerminals,
-  hasTakenTerminal,
   onCommandEnd,
   runInTerminal,
 } from '../terminal/page/openTerminals';
@@ -33,8 +34,25 @@ export async function withFailureNotice(action: Promise<Result<unknown, Phrase>>
   if (!result.ok) showNotice({ kind: 'problem', text: result.error });
 }
 
+/** A command that replaces the user's cluster, and the question before it. */
+interface Replacement {
+  readonly title: Phrase;
+  /** Says what the new cluster is. */
+  readonly text: Message;
+  readonly label: Message;
+  readonly words: readonly string[];
+  /** Called at the user's consent. `outcome` tells whether the command succeeded. */
+  readonly onStart: (outcome: Promise<boolean>) => void;
+}
+
+/** Asks first, and then replaces the cluster. */
+export function askToReplaceCluster(safeguard: Safeguard, { title, text, label, words, onStart }: Replacement): void {
+  const texts = [text, ...costOfFreeingTerminals(), ...safeguardTexts(safeguard)];
+  confirmFirst({ title, texts, label, run: () => onStart(replaceCluster(safeguard, words)) });
+}
+
 /** Runs a command that replaces the cluster, if the present one could be kept. Returns whether it succeeded. */
-export async function replaceCluster({ commands }: Safeguard, words: readonly string[]): Promise<boolean> {
+async function replaceCluster({ commands }: Safeguard, words: readonly string[]): Promise<boolean> {
   // A cluster cannot be replaced while a command has it open.
   await freeAllTerminals();
   for (const command of [...commands, [...words, '--force']]) {
@@ -57,7 +75,6 @@ function succeedsInTerminal(line: string): Promise<boolean> {
 /** Says where the user's work is after `replaceCluster`. */
 export function safeguardTexts({ snapshot, leavesLab, leavesLink }: Safeguard): readonly Phrase[] {
   const texts: Phrase[] = [];
-  if (hasTakenTerminal()) texts.push(['This ends the commands that run in the terminals.']);
   if (leavesLink) texts.push(['This leaves the cluster of the link.']);
   if (leavesLab) texts.push(['This leaves the lab or drill. Your progress is kept.']);
   if (snapshot !== undefined)

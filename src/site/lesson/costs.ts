@@ -1,4 +1,4 @@
-import type { Message } from '../../base/text/phrase';
+import { fixedCommand, type Message } from '../../base/text/phrase';
 import { confirmFirst } from '../page/confirmation';
 import { runInTerminal } from '../terminal/page/openTerminals';
 import { currentLesson } from './currentLesson';
@@ -8,7 +8,7 @@ interface CostlyCommand {
   /** Whether it costs something with these arguments. The default is true. */
   readonly isCostly?: (args: readonly string[]) => boolean;
   /** The work or the points that it costs now. */
-  readonly cost: (lesson: Lesson) => Message | false;
+  readonly cost: (lesson: Lesson, args: readonly string[]) => Message | false;
   /** The dialog's button, if the label of the pressed one names no action. */
   readonly consent?: Message;
 }
@@ -42,11 +42,16 @@ const costlyCommands: Readonly<Partial<Record<string, CostlyCommand>>> = {
       isInOpenExam(lesson) && ['This also hands in your unfinished exam. Its open tasks give no points.'],
   },
   'exam next': {
-    isCostly: (args) => args.includes('--skip'),
-    cost: () => ['You cannot return to this task, and a missing answer gives no points.'],
+    cost: (lesson, args) => {
+      // The question is the same whether or not the cluster is repaired, so it reveals nothing.
+      if (lesson.kind === 'drill')
+        return ['You cannot return to this task. Your diagnosis and your repair both count as they are now.'];
+      return args.includes('--skip')
+        ? ['You cannot return to this task, and a missing answer gives no points.']
+        : ['You cannot return to this task, or change your answer.'];
+    },
   },
   'drill finish': {
-    isCostly: (args) => args.includes('--give-up'),
     cost: () => ['The drill ends, and you get the score for what you have done so far.'],
   },
   'drill quit': {
@@ -65,19 +70,26 @@ const costlyCommands: Readonly<Partial<Record<string, CostlyCommand>>> = {
   },
   undo: {
     isCostly: (args) => args.length > 0,
-    cost: (lesson) =>
-      lesson.kind === 'own' && ['This takes back all your commands since the story. kafka-lab redo repeats them.'],
+    cost: (lesson, [count]) =>
+      lesson.kind === 'own' && [
+        'This takes back all your commands since the story. To repeat them: {0}',
+        fixedCommand`kafka-lab redo ${count!}`,
+      ],
   },
 };
 
 /** Runs the command of a button in the terminal. It asks first if that costs work or points. */
-export function runAction(command: string, label: Message): void {
-  const run = () => runInTerminal(command);
+export function runAction(command: string, label: Message, onRun?: () => void): void {
+  const run = () => {
+    runInTerminal(command);
+    onRun?.();
+  };
   const [, ...words] = command.split(' ');
   const nameLength = Object.hasOwn(costlyCommands, words[0] ?? '') ? 1 : 2;
   const declared = costlyCommands[words.slice(0, nameLength).join(' ')];
   const lesson = currentLesson.value?.ok ? currentLesson.value.value : undefined;
-  const cost = lesson && declared && declared.isCostly?.(words.slice(nameLength)) !== false && declared.cost(lesson);
+  const args = words.slice(nameLength);
+  const cost = lesson && declared && declared.isCostly?.(args) !== false && declared.cost(lesson, args);
   if (!cost) return run();
   const consent = declared.consent ?? label;
   confirmFirst({ title: consent, texts: [cost], label: consent, run });

@@ -1,6 +1,6 @@
 import type { Message } from '../../base/text/phrase';
 import { shellLine } from '../../base/text/shell';
-import { replaceCluster, safeguardTexts } from '../files/transfers';
+import { askToReplaceCluster } from '../files/transfers';
 import { engine } from '../page/engineClient';
 import { showNotice } from '../page/notices';
 import { translate } from '../page/preferences';
@@ -8,7 +8,7 @@ import { activePlace, runInTerminal } from '../terminal/page/openTerminals';
 import { Command, RunButton } from './commands';
 import { CourseCard } from './course';
 import type { OwnCluster } from './lesson';
-import { storyInit, storySetUp } from './story';
+import { storyInit, storyLine, storySetUp } from './story';
 import { CourseFoldersOffer } from './storyView';
 
 /** One thing to type on a cluster that is not in the story, and the way into the labs. */
@@ -51,11 +51,15 @@ function suggestionFor({ hasCluster, isFromLink }: OwnCluster): readonly [text: 
   return [['This cluster is yours, so try what you like. This command shows its state:'], 'kafka-lab status'];
 }
 
-/** Keeps the user's cluster as a snapshot, and replaces it by the story's. */
+/** Asks first. Then it keeps the user's cluster as a snapshot, and replaces it by the story's. */
 async function startStory(): Promise<void> {
   const safeguard = await engine().files.safeguard(activePlace.value);
   if (!safeguard.ok) return showNotice({ kind: 'problem', text: safeguard.error });
-  if (!(await replaceCluster(safeguard.value, storyInit.split(' ')))) return;
-  runInTerminal(storySetUp.join(' &&\n'));
-  for (const text of safeguardTexts(safeguard.value)) showNotice({ kind: 'info', text });
+  askToReplaceCluster(safeguard.value, {
+    title: ['Lose a record in one minute'],
+    text: ['The story begins on a new cluster.'],
+    label: ['Begin the story'],
+    words: storyInit.split(' '),
+    onStart: async (outcome) => (await outcome) && runInTerminal(storyLine(storySetUp)),
+  });
 }

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { type Phrase, verbatim } from '../../base/text/phrase';
 import { shellLine } from '../../base/text/shell';
+import { runAction } from '../lesson/costs';
 import { Dialog } from '../page/dialog';
 import { engine, restartEngine } from '../page/engineClient';
 import { removeNotice, showNotice } from '../page/notices';
@@ -8,13 +9,7 @@ import { useObservable } from '../page/observable';
 import { language, translate } from '../page/preferences';
 import { Problem } from '../page/problem';
 import { unbrokenWords } from '../page/unbrokenWords';
-import {
-  activePlace,
-  focusTerminal,
-  hasTakenTerminal,
-  interceptPaste,
-  runInTerminal,
-} from '../terminal/page/openTerminals';
+import { activePlace, costOfFreeingTerminals, focusTerminal, interceptPaste } from '../terminal/page/openTerminals';
 import './link.css';
 import type { Received } from './linkService';
 import { linkNoticeId, openedLinks, switching } from './openedLinks';
@@ -99,7 +94,9 @@ function ReceiveDialog({ firstText, onClose }: { readonly firstText: string; rea
   };
   return (
     <Dialog title={translate(['Open a link'])} onClose={cancel}>
-      {hasTakenTerminal() && <p>{translate(['This ends the commands that run in the terminals.'])}</p>}
+      {costOfFreeingTerminals().map((cost) => (
+        <p key={cost[0]}>{translate(cost)}</p>
+      ))}
       {stage.name === 'reading' && <p role="status">{translate(['Reading the link...'])}</p>}
       {stage.name === 'entering' && (
         <LinkForm text={text} problem={problem} onInput={setText} onSubmit={read} onChoose={open} />
@@ -134,8 +131,7 @@ function announce(warnings: string, received: Received | undefined): void {
 }
 
 function leave({ kind }: Received): void {
-  removeNotice(linkNoticeId);
-  runInTerminal(shellLine`kafka-lab ${kind} quit`);
+  runAction(shellLine`kafka-lab ${kind} quit`, ['Back to my own work'], () => removeNotice(linkNoticeId));
 }
 
 interface LinkFormProps {

@@ -1,13 +1,15 @@
 import type { Result } from '../../base/result';
-import type { Phrase } from '../../base/text/phrase';
+import type { Message, Phrase } from '../../base/text/phrase';
 import { withFailureNotice } from '../files/transfers';
 import { currentLesson } from '../lesson/currentLesson';
+import { confirmFirst } from '../page/confirmation';
 import { engine, onEngineStart } from '../page/engineClient';
 import { removeNotice } from '../page/notices';
 import { Observable, useObservable } from '../page/observable';
 import { language, translate } from '../page/preferences';
 import {
   activePlace,
+  costOfFreeingTerminals,
   focusTerminal,
   freeAllTerminals,
   onCommandEnd,
@@ -57,13 +59,15 @@ export function LinkBar() {
     await withFailureNotice(switching(() => engine().links.goBack(activePlace.value, language.value)));
     focusTerminal();
   };
+  const label: Message = ['Back to my own work'];
+  const ask = () => confirmFirst({ title: label, texts: costOfFreeingTerminals(), label, run: goBack });
   return (
     <div class="site-notices" aria-live="polite">
       {active !== undefined && (
         <div class="site-notice site-info">
           <p>{translate(['You are in an opened link ({0}).', active])}</p>
-          <button type="button" onClick={goBack}>
-            {translate(['Back to my own work'])}
+          <button type="button" onClick={ask}>
+            {translate(label)}
           </button>
         </div>
       )}

@@ -13,8 +13,10 @@ interface Confirmation {
 
 const openConfirmation = new Observable<Confirmation | undefined>(undefined);
 
+/** Asks before an action. `texts` says what it costs, so an action without texts runs at once. */
 export function confirmFirst(confirmation: Confirmation): void {
-  openConfirmation.set(confirmation);
+  if (confirmation.texts.length === 0) confirmation.run();
+  else openConfirmation.set(confirmation);
 }
 
 export function ConfirmationDialog() {

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { err, ok, type Result } from '../../base/result';
 import type { Phrase } from '../../base/text/phrase';
-import { addFile, replaceCluster, safeguardTexts } from '../files/transfers';
+import { addFile, askToReplaceCluster, safeguardTexts } from '../files/transfers';
 import { Dialog } from '../page/dialog';
 import { engine } from '../page/engineClient';
 import { language, translate } from '../page/preferences';
@@ -38,27 +38,38 @@ interface Copy {
   readonly keptWork: readonly Phrase[];
 }
 
-/** Checks the text first. Only then does the terminal replace the cluster. */
-async function makeCopy(text: string): Promise<Result<Copy, Phrase>> {
+/** Undefined while the dialog waits for the user. */
+type Outcome = Result<Copy, Phrase> | 'working' | undefined;
+
+/** Checks the text, and asks the user. Only then does the terminal replace the cluster. */
+async function makeCopy(text: string, show: (outcome: Outcome) => void): Promise<void> {
+  show('working');
   const safeguard = await engine().files.safeguard(activePlace.value);
-  if (!safeguard.ok) return safeguard;
+  if (!safeguard.ok) return show(safeguard);
   const gaps = await engine().tryCopy(activePlace.value, fileName, text, language.value);
-  if (!gaps.ok) return gaps;
+  if (!gaps.ok) return show(gaps);
   const file = await addFile(fileName, new TextEncoder().encode(text));
-  if (!file.ok) return file;
-  const isCopied = await replaceCluster(safeguard.value, ['kafka-lab', 'init', '--like', file.value.argument]);
-  if (!isCopied) return err(['The cluster was not imported. The terminal shows why.']);
-  return ok({ gaps: gaps.value, keptWork: safeguardTexts(safeguard.value) });
+  if (!file.ok) return show(file);
+  show(undefined);
+  askToReplaceCluster(safeguard.value, {
+    title: ['Import a real cluster'],
+    text: ['The imported cluster becomes your cluster.'],
+    label: ['Replace my cluster'],
+    words: ['kafka-lab', 'init', '--like', file.value.argument],
+    onStart: async (outcome) => {
+      show('working');
+      if (await outcome) show(ok({ gaps: gaps.value, keptWork: safeguardTexts(safeguard.value) }));
+      else show(err(['The cluster was not imported. The terminal shows why.']));
+    },
+  });
 }
 
 function CopyDialog({ firstText, onClose }: { readonly firstText: string; readonly onClose: () => void }) {
   const [text, setText] = useState(firstText);
-  const [outcome, setOutcome] = useState<Result<Copy, Phrase> | 'working'>();
-  const submit = async (event: Event) => {
+  const [outcome, setOutcome] = useState<Outcome>();
+  const submit = (event: Event) => {
     event.preventDefault();
-    if (outcome === 'working') return;
-    setOutcome('working');
-    setOutcome(await makeCopy(text));
+    if (outcome !== 'working') makeCopy(text, setOutcome);
   };
   const result = outcome === 'working' ? undefined : outcome;
   if (result?.ok) return <CopyReport copy={result.value} onClose={onClose} />;

@@ -256,10 +256,18 @@ export const siteSentences = {
   'The drill ends, and you get the score for what you have done so far.':
     '훈련이 끝나고, 지금까지 한 작업으로 점수를 매깁니다.',
   'Your changes in this exercise are taken back.': '이 문제에서 바꾼 내용이 취소됩니다.',
-  'This takes back all your commands since the story. kafka-lab redo repeats them.':
-    '체험을 벗어난 뒤 실행한 명령을 모두 되돌립니다. kafka-lab redo로 다시 실행할 수 있습니다.',
+  'This takes back all your commands since the story. To repeat them: {0}':
+    '체험을 벗어난 뒤 실행한 명령을 모두 되돌립니다. 다시 실행하기: {0}',
   'The exercise counts as missed, and you see its solution.': '틀린 문제로 기록되고 풀이가 표시됩니다.',
   'Both terminals are busy, so this waits. Ctrl-C also cancels it: {0}':
     '두 터미널이 모두 사용 중이어서 이 명령은 대기합니다. Ctrl-C를 누르면 이 명령도 취소됩니다: {0}',
+  'You cannot return to this task. Your diagnosis and your repair both count as they are now.':
+    '이 문항으로 돌아올 수 없습니다. 진단과 복구 모두 지금 상태로 채점됩니다.',
+  'You cannot return to this task, or change your answer.': '이 문항으로 돌아올 수 없고, 답도 바꿀 수 없습니다.',
+  'The story begins on a new cluster.': '체험은 새 클러스터에서 시작합니다.',
+  'Begin the story': '체험 시작하기',
+  'The imported cluster becomes your cluster.': '가져온 클러스터가 지금의 클러스터를 대체합니다.',
+  'Replace my cluster': '내 클러스터 교체하기',
+  'This ends the command that runs in terminal 2.': '터미널 2에서 실행 중인 명령이 종료됩니다.',
   'This ends the commands that run in the terminals.': '터미널에서 실행 중인 명령이 종료됩니다.',
 } as const;

@@ -1,5 +1,7 @@
+import type { Message } from '../../../base/text/phrase';
 import { splitShellWords } from '../../../base/text/typedWords';
 import { escapeControls } from '../../../base/text/visible';
+import { confirmFirst } from '../../page/confirmation';
 import { engine } from '../../page/engineClient';
 import { Observable } from '../../page/observable';
 import { language, translate, withStorage } from '../../page/preferences';
@@ -48,8 +50,17 @@ export function openSecondTerminal(): TerminalView {
   return openTerminals.value[1] ?? openTerminal(place);
 }
 
+/** Closes the second terminal. It asks first if that ends a command. */
+export function askToCloseSecondTerminal(): void {
+  const second = openTerminals.value[1];
+  const isBusy = second && (isTaken(second) || second.state.value === 'running');
+  const label: Message = ['Close terminal 2'];
+  const texts: Message[] = isBusy ? [['This ends the command that runs in terminal 2.']] : [];
+  confirmFirst({ title: label, texts, label, run: closeSecondTerminal });
+}
+
 /** Closes the second terminal, and ends its command. */
-export function closeSecondTerminal(): void {
+function closeSecondTerminal(): void {
   const [first, second] = openTerminals.value;
   if (!first || !second) return;
   second.close();
@@ -72,7 +83,10 @@ export function runInTerminal(command: string): void {
   view.offer(command, { runs: true });
 }
 
-export const hasTakenTerminal = (): boolean => openTerminals.value.some(isTaken);
+/** What `freeAllTerminals` would cost now, for the question before it. */
+export function costOfFreeingTerminals(): readonly Message[] {
+  return openTerminals.value.some(isTaken) ? [['This ends the commands that run in the terminals.']] : [];
+}
 
 /** Presses Ctrl-C in each terminal that a command keeps, and waits until these commands have ended. */
 export async function freeAllTerminals(): Promise<void> {

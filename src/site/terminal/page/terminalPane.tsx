@@ -4,7 +4,7 @@ import { useObservable } from '../../page/observable';
 import { translate } from '../../page/preferences';
 import {
   activeTerminal,
-  closeSecondTerminal,
+  askToCloseSecondTerminal,
   currentTerminal,
   openSecondTerminal,
   openTerminals,
@@ -58,7 +58,7 @@ export function TerminalPane() {
         <button
           type="button"
           class="site-quiet"
-          onClick={() => (hasTwo ? closeSecondTerminal() : openSecondTerminal())}
+          onClick={() => (hasTwo ? askToCloseSecondTerminal() : openSecondTerminal())}
         >
           {translate([hasTwo ? 'Close terminal 2' : 'Open terminal 2'])}
         </button>
