@@ -24,6 +24,7 @@ import { withLabProgress } from '../../features/course/labs/catalog/listedLab';
 import { coursePlan, type Offer, progressSentences } from '../../features/course/learn/coursePlan';
 import { summaryOf } from '../../features/course/learn/summary';
 import { activeAttempt } from '../../features/waysIn/shell/promptSteps';
+import { fileFingerprint } from '../../host/files/fileFingerprint';
 import { fileSystem } from '../../host/host';
 import { dirname, join } from '../../host/paths';
 import { latestLab, progressName } from '../../storage/files/labProgress';
@@ -65,9 +66,9 @@ export class LessonService {
     return asCommand(place, ({ home, path }) => {
       const labFiles = [progressName, stepRunsName].map((name) => join(dirname(path), name));
       const files = [...labFiles, runningDrillFile(home), sittingFile(home), practiceFile(home)];
-      // The story's progress is in the cluster itself.
-      if (activityIn(home).clusterId === undefined) files.push(path);
-      return [path, fileSystem().exists(path), ...files.map((file) => fileSystem().changeMark(file))].join();
+      // The story's progress is in the cluster itself. Beside a running command, it is in the write-ahead log.
+      const cluster = activityIn(home).clusterId === undefined ? fileFingerprint(path) : path;
+      return [cluster, fileSystem().exists(path), ...files.map((file) => fileSystem().changeMark(file))].join();
     });
   }
 
