@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { siteFolder } from './browser';
+import { serveFolder } from './staticServer';
 import { hasWebKit, openInWebKit } from './webKit';
 
 const patient = { timeout: 30_000 };
@@ -15,13 +16,39 @@ function enter(line: string): boolean {
   return field !== null;
 }
 
+const fileAddress = (name: string) => pathToFileURL(join(siteFolder(), name)).href;
+
+async function serverAddress(): Promise<string> {
+  const server = await serveFolder(siteFolder());
+  onTestFinished(server.close);
+  return server.address;
+}
+
+async function openTerminal(address: string) {
+  const { inPage, reload } = await openInWebKit(address);
+  const run = async (line: string, expected: RegExp) => {
+    await expect.poll(() => inPage(enter, line), patient).toBe(true);
+    await expect.poll(() => inPage(() => kafkaLabTerminalText(0)), patient).toMatch(expected);
+  };
+  return { inPage, reload, run };
+}
+
 describe.skipIf(!hasWebKit)('WebKit', () => {
+  test.each([
+    ['a server', serverAddress],
+    ['the file', () => fileAddress('kafka-lab.html')],
+  ])('keeps a failover after a reload, from %s', async (_, address) => {
+    const { reload, run } = await openTerminal(await address());
+    const describeTopic = 'kafka-topics --bootstrap-server localhost:9093 --describe --topic orders';
+    await run(describeTopic, /Leader: 1\s+Replicas: 1,2,3/);
+    await run('kafka-lab broker kill 1; kafka-lab clock advance 10s; echo "killed: $?"', /^killed: 0$/m);
+    await run(describeTopic, /Leader: 2\s+Replicas: 1,2,3/);
+    await reload();
+    await run(`${describeTopic} | grep -o 'Leader: .' | sed 's/^/reloaded /'`, /^reloaded Leader: 2$/m);
+  });
+
   test.each(['kafka-lab.html', 'index.html'])('has labs, drills, jq and Korean in %s on disk', async (name) => {
-    const inPage = await openInWebKit(pathToFileURL(join(siteFolder(), name)).href);
-    const run = async (line: string, expected: RegExp) => {
-      await expect.poll(() => inPage(enter, line), patient).toBe(true);
-      await expect.poll(() => inPage(() => kafkaLabTerminalText(0)), patient).toMatch(expected);
-    };
+    const { inPage, run } = await openTerminal(fileAddress(name));
     const guideText = () => inPage(() => document.querySelector('.site-guide')!.textContent);
     await run(`echo '[3,1,3]' | jq -c unique | sed 's/,/+/'`, /^\[1\+3\]$/m);
     await run(`sleep 90m; date -d '1 hour ago' '+at %T'`, /^at 00:30:00$/m);

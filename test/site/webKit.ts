@@ -21,7 +21,7 @@ async function freePort(): Promise<number> {
   return port;
 }
 
-/** Opens a page in WebKit, Safari's engine, until the test ends. Returns a function that runs code in the page. */
+/** Opens a page in WebKit, Safari's engine, until the test ends. `inPage` runs code in the page. */
 export async function openInWebKit(address: string) {
   const port = await freePort();
   const driver = spawn('xvfb-run', ['-a', '-s', '-screen 0 1400x900x24', 'WebKitWebDriver', `--port=${port}`], {
@@ -38,6 +38,10 @@ export async function openInWebKit(address: string) {
   await expect.poll(() => send('/status'), { timeout: 60_000 }).toBeDefined();
   const { sessionId } = await send('/session', { capabilities: { alwaysMatch: { timeouts: { script: 120_000 } } } });
   await send(`/session/${sessionId}/url`, { url: address });
-  return <Args extends unknown[], Result>(code: (...args: Args) => Result, ...args: Args): Promise<Awaited<Result>> =>
+  const inPage = <Args extends unknown[], Result>(
+    code: (...args: Args) => Result,
+    ...args: Args
+  ): Promise<Awaited<Result>> =>
     send(`/session/${sessionId}/execute/sync`, { script: `return (${code})(...arguments)`, args });
+  return { inPage, reload: () => send(`/session/${sessionId}/refresh`, {}) };
 }
