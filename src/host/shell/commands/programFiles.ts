@@ -35,7 +35,8 @@ function statOf(status: FileStatus, dateOf: (timeMs: number) => Date): FsStat {
 function sharedBreaks({ task }: Context): () => Promise<void> {
   let running: Promise<void> | undefined;
   return () => {
-    running ??= task.takeBreak().finally(() => {
+    // After a signal the failed break stays, so that the program's remaining questions fail at once.
+    running ??= task.takeBreak().then(() => {
       running = undefined;
     });
     return running;
