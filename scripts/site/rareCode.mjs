@@ -17,6 +17,7 @@ const rareModules = [
 /** These are rare even with a static import. The first script loads them when it uses one of their exports. */
 const lazyModules = [
   /^src\/features\/otherClusters\/copies\//,
+  /^src\/features\/waysIn\/serve\/serve\.ts$/,
   /^src\/features\/course\/(?:drills\/commands\/(?:hint|requests)|exams\/takeExam)\.ts$/,
   /^src\/host\/shell\/(?:text\/awk\/awk|text\/bc|commands\/jqProgram)\.ts$/,
   /^src\/entry\/(?:runToolInTest|withOutcome)\.ts$/,
