@@ -35,7 +35,10 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const restoreClusterAtEnd = () =>
-  onTestFinished(async () => void (await run('kafka-lab', 'snapshot', 'restore', 'healthy')));
+  onTestFinished(async () => {
+    const wayBack = /_before-restore-\d+/.exec(await run('kafka-lab', 'snapshot', 'restore', 'healthy'))![0];
+    await run('kafka-lab', 'snapshot', 'delete', wayBack);
+  });
 
 /** The words that Tab offers at the end of a line. */
 async function offered(line: string): Promise<readonly string[]> {
