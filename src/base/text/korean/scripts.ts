@@ -29,7 +29,6 @@ export const scriptSentences = {
   "run with this seed instead of the script's": '스크립트의 시드 대신 이 시드로 실행합니다',
   'real time after which a script fails': '이 실제 시간 안에 끝나지 않는 스크립트는 실패합니다',
   'also write the results as JUnit XML': '결과를 JUnit XML로도 저장합니다',
-  'Write one of these: {0}.': '다음 중 하나를 쓰세요: {0}.',
 
   // Its refusals.
   'There is no file or folder {0}': '파일이나 폴더 {0}{이/가} 없습니다',
