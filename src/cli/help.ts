@@ -12,20 +12,26 @@ export const startHeading = 'Start here:';
 /** Matches a description, and the note that commander adds to it: `(choices: "a", "b", default: "a")`. */
 const descriptionWithNote = /^(.*?)( ?\((?:choices|default): [^()]*\))?$/;
 
+interface TranslatedHelp extends HelpConfiguration {
+  readonly translatePhrase: Translator;
+}
+
 /**
  * Makes commander print help in the user's language. Commands define their help in English, and each English text is a
  * key in `text/korean`. test/cli/help.test.ts checks that every text has a translation.
  */
-export function translatedHelp(context: CliContext): HelpConfiguration {
+export function translatedHelp(context: CliContext): TranslatedHelp {
   // Most commands print no help, so the language is looked up only when the first text is printed.
   let translator: Translator | undefined;
-  const translate = (text: string) => {
+  const translatePhrase: Translator = (phrase) => {
     translator ??= userTranslator(context);
-    return translator([text as Sentence]);
+    return translator(phrase);
   };
+  const translate = (text: string) => translatePhrase([text as Sentence]);
   const translatePlaceholder = (word: string) =>
     word === '[options]' || word === '[command]' ? translate(word) : word;
   return {
+    translatePhrase,
     displayWidth,
     // By default, commander leaves a column of less than 40 characters to the terminal, which breaks inside words.
     minWidthToWrap: 10,
@@ -46,7 +52,7 @@ export function commandSection(title: Sentence, lines: readonly string[]): (help
     const help = command.createHelp();
     const shown = new ShownCommands();
     const typable = usesWindowsShell() ? lines.map((line) => lineForWindows(line, shown)) : lines;
-    const notes = shown.takeNote().map(([sentence]) => help.styleTitle(sentence));
+    const notes = shown.takeNote().map((command.configureHelp() as TranslatedHelp).translatePhrase);
     return `\n${[help.styleTitle(title), ...typable, ...notes].join('\n  ')}`;
   };
 }

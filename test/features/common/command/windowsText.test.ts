@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join, win32 } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { english } from '../../../../src/base/text/phrase';
 import { runCommand } from '../../../../src/entry/commands';
 import { ShownCommands } from '../../../../src/features/common/command/hints/shownCommands';
 import { withShownFolder } from '../../../../src/features/course/labs/running/sandbox';
@@ -81,7 +82,7 @@ describe('for cmd and PowerShell', () => {
     expect(shown.inMarkdown('```sh\nnode a \\\n  b\n```')).toBe('```sh\nnode a b\n```');
     expect(shown.takeNote()).toEqual([]);
     expect(shown.inMarkdown('Try `grep ISR server.log`.')).toBe('Try `grep ISR server.log`.');
-    expect([shown.takeNote(), shown.takeNote()]).toEqual([[[note]], []]);
+    expect([shown.takeNote().map(english), shown.takeNote()]).toEqual([[note], []]);
   });
 });
 
