@@ -67,6 +67,7 @@ export const testsWithoutFolder: Readonly<Record<string, readonly string[]>> = {
     'test/features/waysIn/api/',
   ],
   'src/host/loader/': ['test/scripts/moduleTable', 'test/scripts/start', 'test/process/launcher'],
+  'src/entry/cliContext': ['test/cli/', 'test/released/'],
   'src/entry/runBeforeInit': ['test/features/advice/explain/hints/hints'],
   'src/entry/runCli': ['test/cli/', 'test/released/'],
   'src/entry/runOnCopy': ['test/features/advice/slips/'],

@@ -5,6 +5,7 @@ import { bundledLab, inLanguage, labHeadsIn } from '../../../../src/features/cou
 import { heightOf, pagesOf } from '../../../../src/features/course/labs/commands/pages';
 import { ScreenPrinter } from '../../../../src/features/course/labs/commands/screenPrinter';
 import { blocksIn, consoleGroupsOf, questionsOf, scenariosOf } from '../../../../src/features/course/labs/format/lab';
+import { plainCommand } from '../../../cli/plainCommand';
 import { projectFolder } from '../../../process/sandbox';
 import { labsFolder } from './builtInLabs';
 
@@ -32,6 +33,7 @@ function learnerAt(lab, step, language = 'en', scenario = scenariosOf(lab)[0]) {
   const context = {
     columns: size.columns,
     isInteractive: true,
+    invocation: plainCommand().invocation,
     packageFolder: projectFolder,
     home: '/nowhere/.kafka-lab',
     wallClock: () => 0,

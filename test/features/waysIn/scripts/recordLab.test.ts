@@ -145,7 +145,7 @@ test('questions state their facts, vary, and have numbers at their positions', a
     - [x] 3
 
     The ISR of pay-0 becomes 1,2,3.
-    Brokers 1, 3 had caught up with the leader, and so joined the ISR.
+    Brokers 1, 3 had caught up with the leader.
 
     The partition pay-0 has the replicas 1,2,3.
     Broker 2 leads, and the ISR is 1,2,3.
@@ -157,7 +157,7 @@ test('questions state their facts, vary, and have numbers at their positions', a
     - [ ] none yet
 
     Broker 1 leads pay-0.
-    Broker 1 was in the ISR, and is preferred as the first of the replicas 1,2,3.
+    Broker 1 was the preferred leader (first of the replicas 1,2,3) and in sync.
     "
   `);
   // Time alone brings the preferred leader back, but that is not what the step teaches.
