@@ -172,8 +172,8 @@ describe.skipIf(!browserPath)('the picture in the site', () => {
     await run('kafka-topics --bootstrap-server localhost:9092 --create --topic pay --replica-assignment 1:2:3,1:3:2');
     await page.locator('[data-replica="pay-1@1"]').waitFor();
     await run('kafka-lab broker stop 1');
-    const caption = page.locator('.caption', { hasText: 'elects broker 2' });
-    expect(await caption.textContent()).toMatch(/elects broker 2.* One other partition changes too\./);
+    const caption = page.locator('.caption', { hasText: 'Broker 2 is elected' });
+    expect(await caption.textContent()).toMatch(/Broker 2 is elected.* One other partition changes too\./);
   });
 
   test('continues after a restart of the engine, which loses the click on a button', async () => {

@@ -194,13 +194,14 @@ export function printAnswer(printer: ExplainPrinter, view: StoredCluster, answer
     if (!isWhole)
       page.printPainted(hidden > 0 ? ['More notes ({0}) and details: {1}', hidden, more[1]] : more, 'faint');
   };
+  print(printer, isWhole ? { ...usualDetail, noteCount: Infinity } : shortDetail(printer, print));
+}
+
+/** A large window gets the words that a pipe gets, and a low one fewer. */
+function shortDetail(printer: ExplainPrinter, print: (page: ExplainPrinter, detail: Detail) => void): Detail {
+  const ofPipe = printer.inPipe.fitting(usualDetail, cuts, print);
   const { answerRows } = printer;
-  print(
-    printer,
-    isWhole
-      ? { ...usualDetail, noteCount: Infinity }
-      : printer.fitting(usualDetail, answerRows ? cutsOfWindow : cuts, print, answerRows),
-  );
+  return answerRows ? printer.fitting(ofPipe, cutsOfWindow, print, answerRows) : ofPipe;
 }
 
 /** The sentences of the first diagnosis that the first line has not said. */

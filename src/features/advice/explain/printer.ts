@@ -107,6 +107,12 @@ export class ExplainPrinter {
     return silent.rowCount - this.rowCount;
   }
 
+  /** A silent printer that lays an answer out as for a pipe. */
+  get inPipe(): ExplainPrinter {
+    const context = Object.create(this.context, { columns: { value: undefined } }) as CliContext;
+    return new ExplainPrinter(context, this.paint, this.translate, Infinity, /* isSilent */ true);
+  }
+
   /** The most detail with which `print` fits the screen. @param cuts what a full screen gives up, in this order */
   fitting<Detail>(
     whole: Detail,

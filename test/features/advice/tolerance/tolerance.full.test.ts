@@ -72,9 +72,13 @@ test('a copy has its own ids, and says what it assumes', () => {
   sandbox.run(`kafka-topics ${server} --create --topic a --replica-assignment 1002:1003:1001`);
   write('topics.txt', sandbox.run(`kafka-topics ${server} --describe`).stdout);
   sandbox.run('kafka-lab init --force --like topics.txt');
+  expect(sandbox.run('kafka-lab tolerance').stdout).toMatch(/Assumed: min.insync.replicas.*broker 1002 is cut off/s);
   const { stdout, stderr, exitCode } = sandbox.run('kafka-lab tolerance --require 1');
-  expect(stdout).toMatch(/Assumed, not read: .*min.insync.replicas.*broker 1002 is cut off/s);
-  expect({ stderr, exitCode }).toEqual({ stderr: expect.stringContaining('unknown'), exitCode: 1 });
+  expect({ stdout, stderr, exitCode }).toEqual({
+    stdout: '',
+    stderr: expect.stringContaining('imported'),
+    exitCode: 1,
+  });
 });
 
 test.each(['3.9-zk min=2', '3.9-kraft min=2 unclean', '4.3-kraft min=2', '4.3-kraft', '3.9-kraft min=2 voters=3'])(
