@@ -64,10 +64,14 @@ export async function falseClaims(lab: Console, answer, tested = new Set<string>
   const follow = (copy: Console, { subject, kind }, { later, remaining, worse, faults, recovered }) => {
     const isOver = (view) => !troublesIn(view).includes(`${subject} ${kind}`);
     copy.withSession((session) => session.advanceUntil(isOver, restMs) && session.advance(soonMs));
-    const soon = namesOf(factsOf(copy).troubles);
+    const troublesSoon = factsOf(copy).troubles;
+    const soon = namesOf(troublesSoon);
     copy.withSession((session) => session.advance(restMs));
     const after = factsOf(copy);
-    const lasting = asTexts([...remaining, ...worse]);
+    // `worse` also names an outage that is there soon after the fix, and ends later.
+    const passes = (text: string) =>
+      troublesSoon.includes(text) && !namesOf(after.troubles).includes(namesOf([text])[0]);
+    const lasting = [...asTexts(remaining), ...asTexts(worse).filter((text) => !passes(text))];
     check('the named troubles remain', isSame(lasting, after.troubles), { subject, lasting, found: after.troubles });
     const ended = namesOf(before.troubles).filter((name) => !namesOf(after.troubles).includes(name));
     const slow = ended.filter((name) => soon.includes(name) && !later.includes(name));

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Console } from '../../../property/console';
-import { createOrders, groupsOf, server, subjectOf } from './numbers';
+import { createOrders, groupsOf, server } from './numbers';
 
 // Each command fills and proves a whole table, which takes about a second.
 
@@ -53,9 +53,7 @@ test('a copy counts a replica outside the ISR as behind, and says what it assume
   writeFileSync(path, await console.ok('kafka-lab broker stop 2', `kafka-topics ${server} --describe`));
   await console.ok(`kafka-lab init --force --like ${path}`);
   expect(groupsOf(console)[0].shape.members.map(({ record }) => record)).toEqual(['memory', 'none']);
-  const { affects, isQuiet } = subjectOf(console).doubts.find(({ text }) => /racks of some/.test(text[0]));
-  expect([affects('rack'), affects('crash'), isQuiet]).toEqual([true, false, true]);
-  expect(await console.ok('kafka-lab tolerance')).toMatch(/Assumed, not read: .*min.insync.replicas/);
+  expect(await console.ok('kafka-lab tolerance')).toMatch(/Assumed: min.insync.replicas/);
 });
 
 describe('--require passes only on what is known', () => {
@@ -96,13 +94,12 @@ describe('--require passes only on what is known', () => {
     expect(await failure('--controllers 1 --require 2')).toContain('2 failures are enough if they hit the voters');
   });
 
-  test('a copy may lack topics, and the ELR', async () => {
+  test('an imported cluster is refused', async () => {
     await createOrders(console, { replicas: '1:2' });
     const path = join(console.home, 'topics.txt');
     writeFileSync(path, await console.ok(`kafka-topics ${server} --describe`));
     await console.ok(`kafka-lab init --force --like ${path}`);
-    const { out } = await console.expectExit(1, 'kafka-lab tolerance --require 1');
-    expect(out).toMatch(/the full list of topics.*kafka-lab assumes the ELR/s);
+    expect(await failure('--require 1')).toContain('imported cluster');
   });
 });
 
