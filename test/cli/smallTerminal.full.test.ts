@@ -62,7 +62,7 @@ describe.runIf(hasScript).each(['en_US.UTF-8', 'ko_KR.UTF-8'])('on a terminal of
     expect(setUp.exitCode).toBe(0);
     const text = await show(`${home} kafka-lab explain pay`);
     expectOneScreen(text);
-    expect(text).toMatch(/\$ kafka-lab broker start 2 3.*kafka-lab explain pay --all/s);
+    expect(text).toMatch(/\$ kafka-lab broker start 2$.*kafka-lab explain pay --all/ms);
     expect((await show(`${home} kafka-lab explain pay --all`)).split('\n').length).toBeGreaterThan(30);
   });
 
