@@ -82,7 +82,7 @@ describe.each(['', '--profile 2.8-zk'])('init %s', (profile) => {
       ...restart,
     );
     for (const what of ['', 't'])
-      expect(await lab.run(`explain ${what}`)).toContain(isOn ? 'the preferred leader leads again' : setting);
+      expect(await lab.run(`explain ${what}`)).toMatch(isOn ? /In [^:]+: All \d partitions are healthy\./ : setting);
     await lab.apply((await lab.answer('t')).displacedLeaders.election);
     const rest = (await lab.answer()).displacedLeaders;
     if (isOn) await lab.run('clock advance 6m');
