@@ -76,7 +76,7 @@ function expectSameEvents(shown: readonly Shown[], events: readonly { what: stri
     stepsOf('election').map((each) => [each.beat[0]!.broker, /unclean/.test(captionOf(each)), whyOf(each)]),
   ).toEqual(elections.map(({ what, why }) => [Number(/-> (\d+)/.exec(what)![1]), what.startsWith('unclean'), why]));
   for (const each of stepsOf('election').filter((step) => /unclean/.test(captionOf(step))))
-    expect(captionOf(each)).toMatch(/the ISR and the ELR were empty|unclean\.leader\.election\.enable/);
+    expect(captionOf(each)).toMatch(/The ISR and the ELR were empty|unclean\.leader\.election\.enable/);
 
   const shrinks = events.flatMap(({ what, why }) => {
     const [before, after] =

@@ -123,7 +123,7 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
     const before = await places();
     sandbox.run('kafka-lab fault slow-follower 3');
     await page.locator('.answer code').waitFor({ state: 'detached' });
-    await page.locator('.chip', { hasText: 'a fault is active' }).waitFor();
+    await page.locator('.chip', { hasText: 'acks=all waits' }).waitFor();
     expect(await places()).toEqual(before);
   });
 
@@ -153,7 +153,7 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
     await type('Tab', 'Enter', 'Tab', 'Tab');
     expect(await focused().getAttribute('aria-label')).toBe('broker 2 kill');
     await type('Enter');
-    await page.locator('.announcer', { hasText: 'broker 2: process killed. broker 2 unavailable' }).waitFor();
+    await page.locator('.announcer', { hasText: /broker 2: process killed\..* broker 2 unavailable/ }).waitFor();
     await type('ArrowDown', 'Enter');
     await describes('Record 0 "tea"');
     await page.getByRole('slider').focus();
