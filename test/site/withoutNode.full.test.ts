@@ -16,6 +16,7 @@ test('the commands need nothing of Node, and use socket files only after require
     'src/features/otherClusters/copies/original.ts',
     'src/features/views/picture/serve.ts',
     'src/features/waysIn/scripts/inBuiltInShell.ts',
+    'src/features/waysIn/scripts/recording/lessonCommands.ts',
     'src/features/waysIn/serve/serve.ts',
     'src/features/waysIn/serve/wireServer.ts',
   ]);
