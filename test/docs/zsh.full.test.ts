@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { marked } from 'marked';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { korean } from '../../src/base/text/korean/sentences';
 import { needsMoreLines } from '../../src/base/text/typedWords';
 import { parseConsoleEntries } from '../../src/features/course/labs/format/consoleText';
 import { spawnSync } from '../childProcess.mjs';
@@ -114,8 +113,8 @@ const sources: Readonly<Record<string, () => Promise<readonly string[]> | readon
   drills: () => inPages('fixtures/drills').map((command) => command.replace(/ # look$/, '')),
   explain: () => inYaml('fixtures/explain'),
   'hints of commands': () =>
-    Object.keys(korean)
-      .flatMap((sentence) => /(?<=: )(?:kafka-|docker |eval ).*?(?=\. |, | {2}|$)/.exec(sentence)?.[0] ?? [])
+    textsIn('src', '.ts')
+      .flatMap((code) => code.match(/(?<=(?:fixedCommand|suggested)`)[^`$]+(?=`)/g) ?? [])
       .filter(isCommand),
 };
 
