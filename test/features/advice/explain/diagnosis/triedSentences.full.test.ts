@@ -72,7 +72,7 @@ test('an end without a command names the records that it loses', async () => {
   plan('orders', [1, 2, 3]);
   await run('produce orders coffee tea --acks 1', 'clock advance 60s', move);
   const page = await run(`kafka-leader-election ${server} --election-type preferred --all-topic-partitions`, 'explain');
-  expect(page).toMatch(/If nobody acts .*In [\d.]+ s, orders-0 loses 2 acknowledged records\./);
+  expect(page).toMatch(/If nobody acts .*In [\d.]+ s: orders-0 loses 2 acknowledged records\./);
   expect(page).not.toContain('You can wait');
   expect(await run('clock advance 46s', 'ledger orders --summary')).toContain('2 lost');
 });
@@ -80,7 +80,8 @@ test('an end without a command names the records that it loses', async () => {
 test('the next leader costs the records that a follower truncates after the election', async () => {
   const steps = ['fault slow-follower 3', 'produce orders a b --acks 1', 'broker kill 1'];
   const { run } = await cluster('', create('orders', '1:3:2'), ...steps);
-  expect(await run('explain orders-0')).toContain('You lose 2 records (2 acknowledged)');
+  expect(await run('explain orders-0')).toContain('In 9.5 s: orders-0 loses 2 acknowledged records.');
+  expect(await run('explain orders-0 --all')).toContain('You lose 2 records (2 acknowledged)');
   expect(await run('clock advance 10s', 'ledger orders --summary')).toContain('2 lost');
 });
 
