@@ -2,7 +2,7 @@
 // So if a correction changes what a command does to a cluster or to a score, the old effect gets a row here.
 
 /** The version in package.json. */
-export const thisRelease = '4.0.0';
+export const thisRelease = '5.0.0';
 
 /** The form of a release's name in a link or a hand-in. */
 export const releasePattern = /^\d{1,4}\.\d{1,4}\.\d{1,4}$/;
