@@ -183,6 +183,10 @@ export const oldEffects = {
   brokerFindsUnlistedController: '3.0.0',
   /** In a check, `none` also matches the id 0. */
   checksTakeIdZeroForNone: '3.0.0',
+  /** A broker learns the new leader from any controller that runs, even from one that is cut off. */
+  cutOffControllerNamesLeader: '4.0.0',
+  /** A paused node loses the signal of kafka-server-stop, so it runs on when it is resumed. */
+  pausedNodeLosesSignal: '4.0.0',
 } as const;
 
 export type OldEffect = keyof typeof oldEffects;

@@ -1,4 +1,5 @@
 import { untilDeadline } from '../../../base/deadline';
+import { hasOldEffect } from '../../../base/oldEffects';
 import { storedWords } from '../../../base/secrets/storedWords';
 import { nodePhrase, offeredCommand } from '../../../base/text/phrase';
 import { runWaiting } from '../../../base/waiting';
@@ -73,7 +74,7 @@ function beginStop(script: Sender, session: ClusterSession, ids: readonly number
 
 /** A frozen node keeps the signal until it is resumed. */
 function stopNow(turn: Turn, node: ClusterNode, words: readonly string[]): Refusal | undefined {
-  if (node.process !== 'paused') return stopNode(turn, node);
+  if (node.process !== 'paused' || hasOldEffect(turn, 'pausedNodeLosesSignal')) return stopNode(turn, node);
   noteSignal(turn, node.id, storedWords(words));
   return undefined;
 }

@@ -65,6 +65,7 @@ function findsNoLeader(
 /** A controller must hear of the leader from another voter, and the broker must reach it. */
 function canNameLeader(view: ClusterView, id: number, broker: ClusterNode): boolean {
   if (view.node(id)?.process !== 'running') return false;
+  if (hasOldEffect(view, 'cutOffControllerNamesLeader')) return true;
   const activeId = view.activeController().id;
   const hearsVoter = voters(view).some(
     (other) => other.id !== id && other.process === 'running' && isLinked(view, id, other.id),
