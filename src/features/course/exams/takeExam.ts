@@ -148,7 +148,7 @@ export function answerQuestion(context: CliContext, number: string, { format }: 
   const sitting = loadSitting(context.home);
   const task = sitting.tasks[sitting.current];
   if (task?.kind !== 'question') throw new CliRefusal(['There is no question to answer now']);
-  if (!/^\d+$/.test(number) || !task.choices[Number(number) - 1])
+  if (!/^\d+\.?$/.test(number) || !task.choices[Number(number) - 1])
     throw new CliRefusal(['Answer with a number from 1 to {0}', task.choices.length]);
   task.answer = Number(number);
   saveSitting(context.home, { ...sitting, isHandedIn: false });

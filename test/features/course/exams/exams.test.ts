@@ -170,7 +170,8 @@ describe('--lang in a running exam', () => {
   test('switches the questions and the drills, and keeps the answer', () => {
     play('exam start quiz.yaml');
     const answer = jsonOf('exam').question.choices.indexOf('No') + 1;
-    play(`exam answer ${answer}`);
+    // As in a lab, a position may have its full stop.
+    play(`exam answer ${answer}.`);
     const { question } = jsonOf('exam --lang ko');
     expect([question.text, question.answer, question.choices[answer - 1]]).toEqual(['어느 것인가요?', answer, '둘']);
     expect(jsonOf('exam next').alert).toMatch(/[가-힣]/);
