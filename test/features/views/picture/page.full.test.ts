@@ -62,6 +62,8 @@ describe.skipIf(!browserPath)('the page in a browser', () => {
 
   test('plays the steps of a new command, which the user can pause and repeat', async () => {
     const caption = page.locator('.caption');
+    // Only a command that follows the whole past is played, and the last command's caption needs that past.
+    await caption.filter({ hasText: /acknowledg/i }).waitFor();
     await open('orders-1');
     const copies = () => page.locator('[data-replica^="orders-1@"] .record').count();
     await page.emulateMedia({ reducedMotion: 'no-preference' });
