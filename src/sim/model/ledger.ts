@@ -32,6 +32,8 @@ export interface LossEvent {
   readonly record: number;
   readonly timeMs: number;
   readonly what: Phrase;
+  /** Set if the event is an election. Missing in JSON. */
+  readonly election?: { readonly leader: number; readonly isUnclean: boolean };
   /** The command or due event that caused it. */
   readonly cause: RecordCause;
   /** Without any of these events, the records would be there too: losses of other copies, or a later election. */

@@ -280,7 +280,8 @@ export class LossCauses {
     if (leader === undefined || leader === noLeader) return;
     const isFromElr = !isUnclean && elr.includes(leader) && !isr.includes(leader);
     const sentence = `${isUnclean ? 'unclean' : 'clean'} election of broker {0}` as const;
-    const election = event([isFromElr ? 'clean election of broker {0} from the ELR' : sentence, leader]);
+    const what: Phrase = [isFromElr ? 'clean election of broker {0} from the ELR' : sentence, leader];
+    const election = { ...event(what), election: { leader, isUnclean } };
     const [logs, { leaderEpoch }] = [this.logs.of(record), history.state];
     // A big cluster has many partitions without records. Their older elections would only cost memory.
     if (logs.size === 0 && history.destroyed.length === 0) history.elections.length = 0;

@@ -304,7 +304,7 @@ function refusedEntry(
   };
 }
 
-function translateLoss({ alsoNeeded, ...loss }: LossEvent, translate: Translator): TranslatedLoss {
+function translateLoss({ alsoNeeded, election: _, ...loss }: LossEvent, translate: Translator): TranslatedLoss {
   const others = alsoNeeded?.map((other) => translateLoss(other, translate));
   return { ...loss, what: translate(loss.what), ...(others && { alsoNeeded: others }) };
 }

@@ -199,10 +199,12 @@ function znodesOf(view: StoredCluster, hasTopic = (name: string) => !isInternalT
 }
 
 /** An election loses a record because the new leader lacks it. The other causes explain themselves. */
-function lossPhrase({ what }: LossEvent): Phrase {
+function lossPhrase({ what, election }: LossEvent): Phrase {
+  if (!election) return what;
   // A newcomer would take "clean" for "without loss".
-  if (what[0]?.startsWith('clean election')) return ['broker {0} became the leader without the record', what[1]!];
-  return what[0]?.includes('election of') ? ['{0}, which lacked the record', what] : what;
+  return election.isUnclean
+    ? ['{0}, which lacked the record', what]
+    : ['broker {0} became the leader without the record', election.leader];
 }
 
 /** Adds the records and markers of the topic `name` to the maps, whose keys are partitions such as "orders-0". */
