@@ -11,7 +11,7 @@ import { Console } from './console';
  * The number of walks, and the maximum number of random commands in each. A walk is a list of commands for a new
  * cluster. `npm run test:long` generates about 20,000 commands, and runs each of them twice.
  */
-const [numRuns, length] = isLong ? [534, 50] : [6, 40];
+const [numRuns, length] = isLong ? [534, 50] : [16, 40];
 
 /** Maximum time of a command, ms. Other processes may slow it down. */
 const longestMs = isLong ? 10_000 : 5_000;

@@ -376,7 +376,7 @@ test.each(['4.1-kraft', '4.3-kraft'])(
       .map(([before, id, after]) => ['produce', ...before, `fault power-off ${id}`, ...after]);
     await fc.assert(
       fc.asyncProperty(steps, async (each) => void expect(await valuesLostBy(profile, each)).toEqual([])),
-      { numRuns: isLong ? 300 : 8, examples: [[lastReplicaFails]] },
+      { numRuns: isLong ? 300 : 16, examples: [[lastReplicaFails]] },
     );
   },
   600_000,

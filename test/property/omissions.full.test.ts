@@ -7,7 +7,7 @@ import { fixedWalk, type Walk, walkOf } from './claims/walks';
 import { omissionsOf, type Statement, statementOf } from './omissions/judge';
 
 /** KAFKA_LAB_SEED=n KAFKA_LAB_WALKS=1 repeats walk n. */
-const count = Number(process.env.KAFKA_LAB_WALKS ?? (isLong ? 600 : 4));
+const count = Number(process.env.KAFKA_LAB_WALKS ?? (isLong ? 600 : 8));
 
 async function afterWalk(walk: Walk, action: (cluster: Probe, statement: Statement) => Promise<void>): Promise<void> {
   const cluster = new Probe(walk.judged);

@@ -9,7 +9,7 @@ import { PromisedWorld } from './promisesWorld';
 // A walk is a random list of steps: actions of clients, faults and elections. PromisedWorld runs the steps on a
 // cluster. Its `heal` ends all faults. Its `check` returns the broken promises, such as a lost acknowledged record.
 
-const [numRuns, maxSteps] = isLong ? [400, 40] : [6, 25];
+const [numRuns, maxSteps] = isLong ? [400, 40] : [12, 25];
 
 function brokenPromises(profile, steps): readonly string[] {
   const world = new PromisedWorld(profile);

@@ -189,7 +189,7 @@ test('the fixed plays produce each kind of sentence, and each is true', { timeou
 });
 
 // Each play is a test, so that one long run shows all its findings.
-test.each(fc.sample(randomPlays, { numRuns: isLong ? 600 : 2, seed }))(
+test.each(fc.sample(randomPlays, { numRuns: isLong ? 600 : 4, seed }))(
   `each sentence is true in random play %# of seed ${seed}`,
   (played) => expectTrueSentences(played, newCourts()),
 );

@@ -5,7 +5,7 @@ import { planText, walks as randomCommandLists, type Step } from './commands';
 import { Console } from './console';
 import { dumpOf } from './dump';
 
-const [numRuns, length] = isLong ? [100, 50] : [4, 30];
+const [numRuns, length] = isLong ? [100, 50] : [8, 30];
 
 /**
  * The real-time clock moves by this time (ms) whenever a command reads it. A command that waits one real second for
