@@ -1,8 +1,8 @@
 // npm run test:mutants -- [--seed N] [--count N] [--subject NAME]... [--source PATTERN] [--together N] [--fast]
-//   [TEST_PATH...]
+//   [--again FILE] [TEST_PATH...]
 // Makes small wrong changes in a copy of src, and lists those that the tests of `.ci/run` do not notice.
 import { execFileSync } from 'node:child_process';
-import { chmodSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { chmodSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -19,6 +19,8 @@ const { values, positionals: testPaths } = parseArgs({
     subject: { type: 'string', multiple: true, default: Object.keys(targets) },
     // Only the tests of `npm test`.
     fast: { type: 'boolean', default: false },
+    // The saved output of a run on the same code. Only its survivors are tried.
+    again: { type: 'string' },
     source: { type: 'string', default: '' },
     // If a sample has many mutants of one file, they hide each other. A small number prevents that.
     together: { type: 'string', default: '1000' },
@@ -78,9 +80,12 @@ if (values.subject.some((subject) => !Object.hasOwn(targets, subject))) {
   process.exit(2);
 }
 const isWanted = (name: string) => values.subject.includes(subjectOf(name)!) && new RegExp(values.source).test(name);
-const all = await shuffledMutants(values.seed, isWanted);
+const earlier = values.again && new Set(readFileSync(values.again, 'utf8').split('\n'));
+const all = (await shuffledMutants(values.seed, isWanted)).filter(
+  (each) => !earlier || earlier.has(describeMutant(each)),
+);
 if (all.length === 0) {
-  console.error('--source matches none of the targets in test/mutants/config.ts');
+  console.error('--source and --again match no mutant of the targets in test/mutants/config.ts');
   process.exit(2);
 }
 
