@@ -23,7 +23,7 @@ const coreScenarios = [
 const toolScenarios = [
   ...['members-that-stay', 'offset-bounds', 'reassign-throttles', 'setting-precedence', 'group-resets'],
   ...['zookeeper-entities', 'zookeeper-option', 'zookeeper-door', 'reassign-waiting', 'usage', 'rare-answers'],
-  ...['several-and-missing', 'names-that-miss', '4.3-kraft/one-server-down'],
+  ...['several-and-missing', 'names-that-miss', 'edge-arguments', '4.3-kraft/one-server-down'],
   ...['causes', 'disks', 'own-links', 'zookeeper-more', 'assignments-by-hand'].map((name) => `2.8-zk/${name}`),
   ...['3.9-kraft/configs-probe', '3.9-kraft/group-tools'],
   ...[

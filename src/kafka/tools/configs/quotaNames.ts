@@ -1,6 +1,6 @@
 import { javaPropertiesOrder } from '../../../base/jvm/concurrentHashOrder';
 import { javaHashMapOrder, javaStringHash } from '../../../base/jvm/hashOrder';
-import { scalaSetOrder, scalaSetText } from '../../../base/jvm/scalaOrder';
+import { scalaSetOrder, scalaSetText, scalaTrieOrder } from '../../../base/jvm/scalaOrder';
 import { userAndClientQuotaRows } from '../../../base/profiles/configs/quotaConfigs';
 import type { ScramMechanism } from '../../../base/protocol/security';
 
@@ -63,18 +63,23 @@ function namesProblem(
   isScala: boolean,
 ): string | undefined {
   const allowedText = type === 'clients' ? 'quota configs' : 'quota and SCRAM credential configs';
-  const invalidNames = (names: readonly string[]) => [
-    ...names.filter((name) => !quotaNames.has(name) && !isScram(name)),
-    ...(type === 'clients' ? names.filter(isScram) : []),
+  const invalidNames = (names: readonly string[], inOrder = (some: readonly string[]) => some) => [
+    ...inOrder(names.filter((name) => !quotaNames.has(name) && !isScram(name))),
+    ...inOrder(type === 'clients' ? names.filter(isScram) : []),
   ];
+  // A part of a map with more than four names is a trie of its own, however small it is.
+  const inTrie = (names: readonly string[]) => (added.length > 4 ? scalaTrieOrder(names, javaStringHash) : names);
   const errorText = (verb: string, names: string) =>
     `Only ${allowedText} can be ${verb} for '${type}' using --bootstrap-server. Unexpected config names: ${names}`;
-  const [wrongAdded, wrongDeleted] = [invalidNames(added), invalidNames(deleted)];
-  // Scala uses a HashSet for more than four items, and prints another class name for it.
-  const isHashSet = added.length > 4;
+  const [wrongAdded, wrongDeleted] = [invalidNames(added, inTrie), invalidNames(deleted)];
+  // For a user, the tool prints the keys of a map. For a client it builds a new set, a HashSet from five items on.
+  const isHashSet = type === 'clients' && wrongAdded.length > 4;
   const javaText = (names: readonly string[]) => javaHashMapOrder([...new Set(names)]).join();
   if (wrongAdded.length > 0)
-    return errorText('added', isScala ? scalaSetText(wrongAdded, isHashSet) : javaText(wrongAdded));
+    return errorText(
+      'added',
+      isScala ? scalaSetText(isHashSet ? inTrie(wrongAdded) : wrongAdded, isHashSet) : javaText(wrongAdded),
+    );
   if (wrongDeleted.length === 0) return undefined;
   return errorText('deleted', isScala ? `ArrayBuffer(${wrongDeleted.join(', ')})` : javaText(wrongDeleted));
 }
