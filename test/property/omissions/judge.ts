@@ -189,7 +189,8 @@ async function* missedGroups(cluster: Probe, { effects, status }: Statement, fut
     return { ...(await copy.run(`kafka-console-consumer ${copy.target()} ${options}`)), endMs: copy.nowMs };
   });
   const [first] = status.split('\n');
-  const isToldToFail = /consumer groups cannot read|cannot join or commit|no controller is active/.test(first!);
+  const isToldToFail =
+    /consumer groups cannot read|may be unable to read|cannot join or commit|no controller is active/.test(first!);
   if (future.firstChangeMs <= endMs) return;
   if (out === '' && !isToldToFail) yield `first line: group ${group} cannot read`;
   if (out !== '' && /consumer groups cannot read/.test(first!)) yield `first line: group ${group} can read`;

@@ -113,6 +113,12 @@ export const descriptionJudges: Judges = {
   '{0} acknowledged records are lost': judge([number], (hearing, count) => losesRecords(count, hearing)),
   'no controller is active': judge([], ({ now }) => !now.stored.controller.available),
   "writes to Kafka's own topics fail or wait": judge([], ({ now }) => hasBlockedInternal(now)),
+  'a first consumer group may be unable to read': judge(
+    [],
+    ({ now }) =>
+      !now.allPartitions.some(({ topic }) => topic === '__consumer_offsets') &&
+      now.brokers.some((each) => !runs(each) || each.state !== 'alive'),
+  ),
   'consumer groups cannot read': judge(
     [],
     ({ now }) => !now.allPartitions.some(({ topic }) => topic === '__consumer_offsets'),

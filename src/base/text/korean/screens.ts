@@ -55,6 +55,7 @@ export const screenSentences = {
   '1 acknowledged record is lost': '성공 응답을 받은 레코드 1개 유실',
   '{0} acknowledged records are lost': '성공 응답을 받은 레코드 {0}개 유실',
   "writes to Kafka's own topics fail or wait": 'Kafka 내부 토픽의 쓰기가 실패하거나 대기함',
+  'a first consumer group may be unable to read': '첫 컨슈머 그룹이 읽지 못할 수 있음',
   'consumer groups cannot read': '컨슈머 그룹이 읽을 수 없음',
   'clients cannot reach broker {0}': '클라이언트가 브로커 {0}에 연결할 수 없음',
   'the cluster lacks {0}': '{0}{이/가} 클러스터에서 빠져 있음',

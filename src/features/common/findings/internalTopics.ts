@@ -6,7 +6,7 @@ import { hasActiveLeader, isBelowMinIsr } from '../../../sim/log/replication';
 import type { ClusterNode, Partition } from '../../../sim/model/cluster';
 import { brokerSetting } from '../../../sim/model/effectiveConfig';
 import { knowledgeOf } from '../../../sim/model/knowledge';
-import { isBroker, registeredBrokerIds } from '../../../sim/model/liveness';
+import { isBroker, registeredBrokerIds, servingBrokerIds } from '../../../sim/model/liveness';
 import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { offsetsTopic, transactionsTopic } from '../../../sim/model/topicNames';
 import type { ClusterView } from '../../../sim/model/turn';
@@ -87,6 +87,14 @@ export function creationProblems(view: StoredCluster, topic: string): readonly P
   const impossible = impossibleTopics(view).find((each) => each.topic === topic);
   const text = impossible ? impossibleTopicText(impossible) : fewReplicasText(creationSettings(view, topic));
   return text ? [text] : [];
+}
+
+/** Whether a topic of Kafka that does not exist yet can get so many replicas on absent brokers that writes fail. */
+export function mayStartBelowMinIsr(view: StoredCluster, topic: string): boolean {
+  if (view.topic(topic) || knowledgeOf(view) || registeredBrokerIds(view).size === 0) return false;
+  const { replicationFactor, minIsr, isStrict } = creationSettings(view, topic);
+  const absentCount = registeredBrokerIds(view).size - servingBrokerIds(view).size;
+  return minIsrForWrites(minIsr, replicationFactor, isStrict) > Math.max(1, replicationFactor - absentCount);
 }
 
 /** What clients cannot do without one of Kafka's own topics, or without one of its partitions. */

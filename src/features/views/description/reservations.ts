@@ -7,7 +7,7 @@ import type { StoredCluster } from '../../../sim/model/storedCluster';
 import { offsetsTopic } from '../../../sim/model/topicNames';
 import { lastingFaults } from '../../common/command/cluster/lastingFaults';
 import { storedGroups } from '../../common/findings/groups';
-import { creationProblems, internalTopicTraps } from '../../common/findings/internalTopics';
+import { creationProblems, internalTopicTraps, mayStartBelowMinIsr } from '../../common/findings/internalTopics';
 import { offsetProblems } from '../../common/findings/offsetProblems';
 import { fails, isUnavailable } from '../../common/findings/partitionEffect';
 import { isolatedBrokers, staleLeaders } from '../../common/findings/staleLeaders';
@@ -56,6 +56,7 @@ function oldLeaderText(view: StoredCluster, { partitions }: AskedPartitions): Ph
 
 function groupsText(view: StoredCluster, { scope, internal }: AskedPartitions): Phrase | undefined {
   if (creationProblems(view, offsetsTopic).length > 0) return ['consumer groups cannot read'];
+  if (mayStartBelowMinIsr(view, offsetsTopic)) return ['a first consumer group may be unable to read'];
   const failing = internal.filter(({ effect }) => fails(effect)).flatMap(({ partitions }) => partitions);
   const names = new Set(partitionNames(failing.filter(({ topic }) => topic === offsetsTopic)));
   if (names.size === 0) return undefined;

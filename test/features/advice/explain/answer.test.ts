@@ -211,6 +211,13 @@ test('a long plan comes from a command, and ends the problem', async () => {
   expect((await fail('explain --plan more-replicas')).err).toContain('--plan needs a partition');
 });
 
+test('the first line says that the topic for offsets would start below its minimum ISR', async () => {
+  const { show } = await clusterAfter('--broker-config min.insync.replicas=2', create('t', '1'), 'broker stop 3');
+  expect(await show('status')).toMatch(/^t-0 is healthy, but the cluster lacks broker 3\./);
+  await show('broker stop 2');
+  expect(await show('status')).toMatch(/^t-0 is healthy, but a first consumer group may be unable to read\./);
+});
+
 test('a fix has only the steps that its problem needs', async () => {
   const topic = `${create('pay', '1:2:3,2:3:1,3:1:2')} --config min.insync.replicas=2`;
   const steps = [topic, 'fault fill-disk 3', 'clock advance 60s', 'zookeeper stop', 'fault pause 2'];
