@@ -110,8 +110,11 @@ describe('the judge finds a known omission, and none in the present screens', ()
   );
 });
 
+/** In the first, the topic for offsets would start below its minimum. In the second, a node has given up its start. */
+const walksWithFindings = [31345, 31394];
+
 // Each walk is a test, so that one long run shows all its findings.
-test.each(Array.from({ length: count }, (_, index) => seed + index))(
+test.each([...walksWithFindings, ...Array.from({ length: count }, (_, index) => seed + index)])(
   'the screens leave nothing out after walk %i',
   (number) => {
     const walk = walkOf(number);

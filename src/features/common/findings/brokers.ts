@@ -72,13 +72,13 @@ export function urgencyOf({ state, process, isUnreachable }: BrokerOverview): nu
   return state === 'alive' && process === 'running' && !isUnreachable ? 0 : 1;
 }
 
-/** The nodes whose process ended itself with an error, and has not been started since. */
+/** The nodes whose process has ended itself with an error. One that gives up its start shuts down, and is stopped. */
 export function exitedNodeIds(view: StoredCluster): ReadonlySet<number> {
   const ids = new Set<number>();
   if (!view.nodes().some(({ process }) => process === 'killed')) return ids;
   for (const { record } of view.past.records({ type: 'NodeProcessRecord' })) {
     if (record.type !== 'NodeProcessRecord') continue;
-    if (record.hasExitedWithError) ids.add(record.id);
+    if (record.hasExitedWithError && record.process === 'killed') ids.add(record.id);
     else ids.delete(record.id);
   }
   return ids;
