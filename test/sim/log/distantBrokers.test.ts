@@ -20,18 +20,12 @@ test('a leader that has missed an election goes on waiting for its own ISR', asy
   expect(lab.withSession((session) => session.read((view) => view.openWrites()))).toHaveLength(1);
 });
 
-test('a follower behind a slow link rejoins the ISR only when it is no longer overdue', async () => {
-  const steps = ['fault delay 3 1 3s', 'produce t a --acks 1', 'clock advance 4s', 'produce t b --acks 1'];
-  const lab = await clusterAfter('--broker-config replica.lag.time.max.ms=2000', ...steps);
-  const isrAfter = async (time: string) => {
-    await lab.ok(`kafka-lab clock advance ${time}`);
-    return (await dataOf(lab, 'status')).partitions[0].isr;
-  };
-  // Each round trip takes 6 s, and the one that ends at 6 s confirms only the first record.
-  expect([await isrAfter('7s'), await isrAfter('2s')]).toEqual([
-    [1, 2],
-    [1, 2, 3],
-  ]);
+test('an overdue follower does not join the ISR, although it has reached the high watermark', async () => {
+  const leaving = ['fault delay 3 1 3s', 'produce t a --acks 1', 'clock advance 5s'];
+  // Broker 2 holds the high watermark at the first record, which broker 3 confirms after a round trip of 6 s.
+  const holding = ['fault slow-follower 2', 'produce t b --acks 1', 'clock advance 1500ms'];
+  const lab = await clusterAfter('--broker-config replica.lag.time.max.ms=2000', ...leaving, ...holding);
+  expect((await dataOf(lab, 'status')).partitions[0].isr).toEqual([1, 2]);
 });
 
 test('without an active controller, the settings are those of a controller that runs', async () => {

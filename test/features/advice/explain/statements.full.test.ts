@@ -198,9 +198,9 @@ test('problems are named by their effects', async () => {
   const effects =
     /no majority: it needs 2 of 3 voters, but node 101 is not running, node 102 .* wait: g\. Transactions cannot start/;
   expect(await onTerminal('status')).toMatch(effects);
-  expect(await run('explain')).toMatch(
-    /^t-0 is healthy, but group g cannot join or commit\. No controller .* no majority.* own topics: writes fail or wait in 51 /,
-  );
+  const page = await run('explain');
+  expect(page).toMatch(/^t-0 is healthy, but group g cannot join or commit\. No controller /);
+  expect(page).toMatch(/ no majority.* own topics: writes fail or wait in 51 /);
   expect(await run('explain --all')).toMatch(/The groups in \S+ cannot join .*__transaction_state-/);
   expect(await run('status')).toMatch(effects);
 });
